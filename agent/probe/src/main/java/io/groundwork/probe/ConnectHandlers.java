@@ -1,6 +1,5 @@
 package io.groundwork.probe;
 
-import io.groundwork.probe.mirror.MirrorAdminPacker;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.probe.client.KafkaAdmins;
@@ -9,6 +8,7 @@ import io.groundwork.probe.connect.ConnectorChanges;
 import io.groundwork.probe.connect.ConnectorWatch;
 import io.groundwork.probe.mirror.ConfigReader;
 import io.groundwork.probe.mirror.ConfigTopic;
+import io.groundwork.probe.mirror.MirrorAdminPacker;
 import io.groundwork.probe.mirror.MirrorQueries;
 import io.groundwork.probe.mirror.OffsetsTopic;
 import io.groundwork.probe.mirror.WriteBlocks;
@@ -28,7 +28,8 @@ final class ConnectHandlers {
     addMirrors();
   }
 
-  private void addMirrors() { table.on(MirrorQuery.PackAdmin.class, (q, time) -> MirrorAdminPacker.pack());
+  private void addMirrors() {
+    table.on(MirrorQuery.PackAdmin.class, (q, time) -> MirrorAdminPacker.pack());
     table.on(MirrorQuery.ReadSource.class, (q, time) -> new MirrorQueries(time).source(q));
     table.on(MirrorQuery.ReadTarget.class, (q, time) -> new MirrorQueries(time).target(q));
     table.on(

@@ -50,10 +50,13 @@ public final class DamagedFileSearch {
   }
 
   private static ZooKeeperFiles ofZooKeeper(DamagedFiles.Query query, DataFiles files) {
-return new ZooKeeperFiles(files, query.directories(), query.occasion() == DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
-}
+    return new ZooKeeperFiles(
+        files,
+        query.directories(),
+        query.occasion() == DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+  }
 
-private static boolean hasLostLog(DamagedFiles.Query query, DataFiles files) throws IOException {
+  private static boolean hasLostLog(DamagedFiles.Query query, DataFiles files) throws IOException {
     return switch (query.unit()) {
       case "kafka.service" -> new KafkaFiles(files, query.directories()).emptiedLog().isPresent();
       case "zookeeper.service" -> !ofZooKeeper(query, files).gaps().isEmpty();

@@ -1,7 +1,5 @@
 package io.groundwork.agent.damage;
 
-import java.util.Collection;
-import java.util.stream.Stream;
 import io.groundwork.agent.data.DataRecord;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.data.RecordedDirectory;
@@ -17,9 +15,11 @@ import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.Checksum;
 
 /** Reads the files of a member, which may delete them meanwhile. Links count as absent. */
@@ -93,11 +93,15 @@ final class DataFiles {
   }
 
   /** Returns the names of the transaction logs that ZooKeeper is known to need. */
-List<String> needed(QuorumLogs logs, Collection<String> snapshots) throws IOException {
-return Stream.concat(logs.neededAtStop(node).stream(), logs.neededSinceStart(snapshots, node).stream()).toList();
-}
+  List<String> needed(QuorumLogs logs, Collection<String> snapshots) throws IOException {
+    return Stream.concat(
+            logs.neededAtStop(node).stream(), logs.neededSinceStart(snapshots, node).stream())
+        .toList();
+  }
 
-List<String> deletedWhileOpen(QuorumLogs logs) throws IOException { return logs.deletedWhileOpen(node); }
+  List<String> deletedWhileOpen(QuorumLogs logs) throws IOException {
+    return logs.deletedWhileOpen(node);
+  }
 
   boolean hasHadLog(QuorumLogs logs) throws IOException {
     return logs.hasHadLog(node);

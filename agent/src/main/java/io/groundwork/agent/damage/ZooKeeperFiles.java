@@ -1,7 +1,5 @@
 package io.groundwork.agent.damage;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
@@ -12,11 +10,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,23 +82,30 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
     return found;
   }
 
-/**
-* Returns the names of the missing logs that the member needs. A stopped one without any log may copy from a leader. One with a gap would keep the gap.
-*/
-List<String> gaps() throws IOException {
-String logs = directories.get(directories.size() - 1);
-Set<String> needed = new LinkedHashSet<>(isRunning ? files.deletedWhileOpen(NOTED) : List.of());
-NavigableMap<Long, String> present = byZxid(logs, LOG);
-NavigableMap<Long, String> snapshots = byZxid(directories.get(0), SNAPSHOT);
-if (!present.isEmpty()) {
-needed.addAll(files.needed(NOTED, snapshots.values()));
-}
-needed.removeAll(Set.copyOf(files.names(logs, VERSION)));
-// Within an epoch, the ids of transactions have no gaps.
-long next = last(snapshots) + 1;
-boolean beginsLate = !present.isEmpty() && !snapshots.isEmpty() && present.firstKey() > next && present.firstKey() >> 32 == next >> 32;
-return needed.isEmpty() && beginsLate && files.hasHadLog(NOTED) ? List.of("log." + Long.toHexString(next)) : List.copyOf(needed);
-}
+  /**
+   * Returns the names of the missing logs that the member needs. A stopped one without any log may
+   * copy from a leader. One with a gap would keep the gap.
+   */
+  List<String> gaps() throws IOException {
+    String logs = directories.get(directories.size() - 1);
+    Set<String> needed = new LinkedHashSet<>(isRunning ? files.deletedWhileOpen(NOTED) : List.of());
+    NavigableMap<Long, String> present = byZxid(logs, LOG);
+    NavigableMap<Long, String> snapshots = byZxid(directories.get(0), SNAPSHOT);
+    if (!present.isEmpty()) {
+      needed.addAll(files.needed(NOTED, snapshots.values()));
+    }
+    needed.removeAll(Set.copyOf(files.names(logs, VERSION)));
+    // Within an epoch, the ids of transactions have no gaps.
+    long next = last(snapshots) + 1;
+    boolean beginsLate =
+        !present.isEmpty()
+            && !snapshots.isEmpty()
+            && present.firstKey() > next
+            && present.firstKey() >> 32 == next >> 32;
+    return needed.isEmpty() && beginsLate && files.hasHadLog(NOTED)
+        ? List.of("log." + Long.toHexString(next))
+        : List.copyOf(needed);
+  }
 
   /** Without its id, too, the member is one that has lost its disk. The damaged file goes last. */
   private static List<Part> all(Part id, String intact, String damaged) {

@@ -1,15 +1,19 @@
 package io.groundwork.agent.data;
 
-import io.groundwork.agent.node.NodeView.PathStatus;
-import java.io.IOException;
-import io.groundwork.agent.store.RecordKind;
-import java.util.List;
-import io.groundwork.agent.store.RecordStore;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.store.RecordKind;
+import io.groundwork.agent.store.RecordStore;
+import java.io.IOException;
+import java.util.List;
+
 /**
- * Recognizes an old backup after a crash of the machine, which leaves no {@link OffsetsAtStop}. A broker writes the checkpoint of each log directory every five seconds. So a directory is an old copy, or its disk had failed, if the broker's own log goes on long after that checkpoint.
+ * Recognizes an old backup after a crash of the machine, which leaves no {@link OffsetsAtStop}. A
+ * broker writes the checkpoint of each log directory every five seconds. So a directory is an old
+ * copy, or its disk had failed, if the broker's own log goes on long after that checkpoint.
  *
- * <p>A broker writes no checkpoint until it has recovered its logs. The {@link DataGuard} therefore notes their times at each start, and deletes the note at the stop.
+ * <p>A broker writes no checkpoint until it has recovered its logs. The {@link DataGuard} therefore
+ * notes their times at each start, and deletes the note at the stop.
  */
 public final class CheckpointTimes {
   public static final String CHECKPOINT = "replication-offset-checkpoint";
@@ -55,14 +59,25 @@ public final class CheckpointTimes {
   /** Checks whether a log directory is older than the end of a broker that was never stopped. */
   static boolean isOlderThanCrash(String directory, NodeView node) throws IOException {
     // The crash can leave the file empty.
-    List<String> noted = RecordStore.read(node, FILE, text -> text.trim().isEmpty() ? List.<String>of() : RecordKind.DATA_CHECKPOINTS.lines(text)).orElse(List.of());
-    if (noted.stream().noneMatch(line -> line.endsWith(" " + directory)) || noted.contains("boot=" + node.sysctl("kernel.random.boot_id"))) {
+    List<String> noted =
+        RecordStore.read(
+                node,
+                FILE,
+                text ->
+                    text.trim().isEmpty()
+                        ? List.<String>of()
+                        : RecordKind.DATA_CHECKPOINTS.lines(text))
+            .orElse(List.of());
+    if (noted.stream().noneMatch(line -> line.endsWith(" " + directory))
+        || noted.contains("boot=" + node.sysctl("kernel.random.boot_id"))) {
       return false;
     }
     long now = written(directory + "/" + CHECKPOINT, node);
-    return now > 0 && !noted.contains(now + " " + directory)
+    return now > 0
+        && !noted.contains(now + " " + directory)
         && written(SERVER_LOG, node) - now > TOLERANCE_SECONDS
-        && node.list(directory).stream().anyMatch(ReplicaLogs.highWatermarks(directory, node)::containsKey);
+        && node.list(directory).stream()
+            .anyMatch(ReplicaLogs.highWatermarks(directory, node)::containsKey);
   }
 
   private static long written(String path, NodeView node) throws IOException {

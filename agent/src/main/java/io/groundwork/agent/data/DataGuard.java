@@ -37,7 +37,8 @@ public record DataGuard(DataRecord record) {
       noted=$record-offsets
       [ -f "$record" ] || exit 0
       """
-          + QuorumLogs.SCRIPT + CheckpointTimes.SCRIPT
+          + QuorumLogs.SCRIPT
+          + CheckpointTimes.SCRIPT
           + """
       [ -z "${running-}" ] || { note_logs; note_checkpoints; exit 0; }
 
@@ -194,15 +195,16 @@ public record DataGuard(DataRecord record) {
 
   /** Returns the files by path; none for a record without directories in use. */
   public Map<String, String> files() {
-    
+
     Map<String, String> files = new LinkedHashMap<>();
     for (RecordedDirectory entry : record.entries()) {
       DataDirectory directory = entry.directory();
       if (entry.isInUse() && directory.kind() != Kind.SCRATCH) {
         files.put(PROGRAM, SCRIPT);
-        files.put(
-            "/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN,
-            dropIn(directory)); if (directory.unit().equals(OffsetsAtStop.UNIT)) { files.put(BrokerStopLimit.PATH, BrokerStopLimit.TEXT); }
+        files.put("/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN, dropIn(directory));
+        if (directory.unit().equals(OffsetsAtStop.UNIT)) {
+          files.put(BrokerStopLimit.PATH, BrokerStopLimit.TEXT);
+        }
       }
     }
     return files;
@@ -211,14 +213,17 @@ public record DataGuard(DataRecord record) {
   /** Returns those of them that the node does not have like this. */
   public Map<String, String> outdated(NodeView node) throws IOException {
     Map<String, String> outdated = new LinkedHashMap<>();
-for (Map.Entry<String, String> file : files().entrySet()) {
+    for (Map.Entry<String, String> file : files().entrySet()) {
       if (node.stat(file.getKey()) == null
           || !new String(node.read(file.getKey(), MOST), StandardCharsets.UTF_8)
               .equals(file.getValue())) {
         outdated.put(file.getKey(), file.getValue());
       }
     }
-    if (outdated.containsKey(BrokerStopLimit.PATH) && !BrokerStopLimit.canBeWritten(node)) { outdated.remove(BrokerStopLimit.PATH); } return outdated;
+    if (outdated.containsKey(BrokerStopLimit.PATH) && !BrokerStopLimit.canBeWritten(node)) {
+      outdated.remove(BrokerStopLimit.PATH);
+    }
+    return outdated;
   }
 
   /** A unit must still start after /var/lib/groundwork was deleted. */
@@ -229,7 +234,9 @@ for (Map.Entry<String, String> file : files().entrySet()) {
         + "[Service]\nExecStartPre="
         + command
         + (directory.kind() == Kind.EXPORT ? "ExecReload=" + command : "")
-        + (directory.unit().equals(QuorumLogs.ZOOKEEPER) ? "ExecStop=-" + command("--running " + directory.unit()) : "")
+        + (directory.unit().equals(QuorumLogs.ZOOKEEPER)
+            ? "ExecStop=-" + command("--running " + directory.unit())
+            : "")
         + (QuorumLogs.UNITS.contains(directory.unit())
             ? "ExecStopPost=-" + command("--stopped " + directory.unit())
             : "");

@@ -42,7 +42,8 @@ public record DataHold(String unit) {
     new QuorumLogs(unit).forget(node);
     List<String> files = new ArrayList<>(paths());
     if (unit.equals(OffsetsAtStop.UNIT)) {
-      files.add(OffsetsAtStop.OF_BROKER.file()); files.add(CheckpointTimes.FILE);
+      files.add(OffsetsAtStop.OF_BROKER.file());
+      files.add(CheckpointTimes.FILE);
     }
     for (String path : files) {
       if (node.stat(path) != null) {

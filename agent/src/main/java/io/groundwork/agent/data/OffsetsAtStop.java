@@ -22,7 +22,10 @@ public record OffsetsAtStop(String file) {
   private static final Pattern FORMAT = Pattern.compile("format=(.*)");
   private static final Pattern ENTRY = Pattern.compile("([\\w.-]+) ([0-9]{1,18}) (/.*)");
 
-  /** Returns the partitions of a log directory that end before their noted offset, and {@link CheckpointTimes#CHECKPOINT} if the whole directory is older than a crash. */
+  /**
+   * Returns the partitions of a log directory that end before their noted offset, and {@link
+   * CheckpointTimes#CHECKPOINT} if the whole directory is older than a crash.
+   */
   public List<String> outdated(String directory, NodeView node) throws IOException {
     String format =
         ReplicaLogs.matches(file, FORMAT, node).map(each -> each.group(1)).findFirst().orElse("1");
@@ -43,6 +46,9 @@ public record OffsetsAtStop(String file) {
         outdated.add(name);
       }
     }
-    if (CheckpointTimes.isOlderThanCrash(directory, node)) { outdated.add(CheckpointTimes.CHECKPOINT); } return outdated;
+    if (CheckpointTimes.isOlderThanCrash(directory, node)) {
+      outdated.add(CheckpointTimes.CHECKPOINT);
+    }
+    return outdated;
   }
 }

@@ -1,18 +1,18 @@
 package io.groundwork.agent.data;
 
-import io.groundwork.agent.node.NodeView.PathStatus;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.nio.file.NoSuchFileException;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.store.RecordKind;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The logs that a ZooKeeper member, or the controller in a broker's process, is known to have had.
@@ -20,19 +20,22 @@ import java.util.Set;
  * log either, so only this record tells the two apart.
  *
  * <p>The {@link DataGuard} keeps it. Each line is a pattern that some file in the member's
- * directories must match: any log while the member runs, and each needed one after its stop. The lines {@code #started} name the snapshot and the logs with which ZooKeeper runs. It needs these logs until it writes another snapshot.
+ * directories must match: any log while the member runs, and each needed one after its stop. The
+ * lines {@code #started} name the snapshot and the logs with which ZooKeeper runs. It needs these
+ * logs until it writes another snapshot.
  */
 public record QuorumLogs(String unit) {
 
   public static final String ZOOKEEPER = "zookeeper.service";
 
-/** The units that can vote: ZooKeeper, and a broker that is a controller, too. */
+  /** The units that can vote: ZooKeeper, and a broker that is a controller, too. */
   public static final Set<String> UNITS = Set.of(ZOOKEEPER, OffsetsAtStop.UNIT);
 
   private static final Pattern STARTED = Pattern.compile("#started (\\S+)");
-private static final Pattern DELETED = Pattern.compile(".*/version-2/(log\\.[0-9a-f]{1,15}) \\(deleted\\)");
+  private static final Pattern DELETED =
+      Pattern.compile(".*/version-2/(log\\.[0-9a-f]{1,15}) \\(deleted\\)");
 
-/** The guard's functions for it. */
+  /** The guard's functions for it. */
   static final String SCRIPT =
       """
       member=$1
@@ -111,36 +114,48 @@ private static final Pattern DELETED = Pattern.compile(".*/version-2/(log\\.[0-9
   }
 
   /** Returns the logs with which ZooKeeper has started, unless it has written a snapshot since. */
-public List<String> neededSinceStart(Collection<String> snapshots, NodeView node) throws IOException {
-PathStatus note = node.stat(file());
-List<String> names = ReplicaLogs.matches(file(), STARTED, node).map(each -> each.group(1)).toList();
-boolean hasItsSnapshot = false;
-for (String path : snapshots) {
-PathStatus snapshot = node.stat(path);
-if (note == null || snapshot == null || snapshot.mtimeMillis() > note.mtimeMillis()) { return List.of(); }
-hasItsSnapshot |= names.contains(path.substring(path.lastIndexOf('/') + 1));
-}
-return hasItsSnapshot ? names.stream().filter(name -> name.matches("log\\.[0-9a-f]{1,15}")).toList() : List.of();
-}
+  public List<String> neededSinceStart(Collection<String> snapshots, NodeView node)
+      throws IOException {
+    PathStatus note = node.stat(file());
+    List<String> names =
+        ReplicaLogs.matches(file(), STARTED, node).map(each -> each.group(1)).toList();
+    boolean hasItsSnapshot = false;
+    for (String path : snapshots) {
+      PathStatus snapshot = node.stat(path);
+      if (note == null || snapshot == null || snapshot.mtimeMillis() > note.mtimeMillis()) {
+        return List.of();
+      }
+      hasItsSnapshot |= names.contains(path.substring(path.lastIndexOf('/') + 1));
+    }
+    return hasItsSnapshot
+        ? names.stream().filter(name -> name.matches("log\\.[0-9a-f]{1,15}")).toList()
+        : List.of();
+  }
 
-/** Returns the names of the deleted logs into which the running member still writes. */
-public List<String> deletedWhileOpen(NodeView node) throws IOException {
-int pid = node.unit(unit).mainPid();
-String folder = "/proc/" + pid + "/fd";
-List<String> names = new ArrayList<>();
-for (String descriptor : pid > 0 ? node.list(folder) : List.<String>of()) {
-Matcher log = DELETED.matcher(openFile(folder + "/" + descriptor, node));
-if (log.matches()) { names.add(log.group(1)); }
-}
-return names;
-}
+  /** Returns the names of the deleted logs into which the running member still writes. */
+  public List<String> deletedWhileOpen(NodeView node) throws IOException {
+    int pid = node.unit(unit).mainPid();
+    String folder = "/proc/" + pid + "/fd";
+    List<String> names = new ArrayList<>();
+    for (String descriptor : pid > 0 ? node.list(folder) : List.<String>of()) {
+      Matcher log = DELETED.matcher(openFile(folder + "/" + descriptor, node));
+      if (log.matches()) {
+        names.add(log.group(1));
+      }
+    }
+    return names;
+  }
 
-/** Returns what a file descriptor refers to; empty if it was closed meanwhile. */
-private static String openFile(String link, NodeView node) throws IOException {
-try { return node.readLink(link); } catch (NoSuchFileException e) { return ""; }
-}
+  /** Returns what a file descriptor refers to; empty if it was closed meanwhile. */
+  private static String openFile(String link, NodeView node) throws IOException {
+    try {
+      return node.readLink(link);
+    } catch (NoSuchFileException e) {
+      return "";
+    }
+  }
 
-/** Checks whether the member is known to have had any log. */
+  /** Checks whether the member is known to have had any log. */
   public boolean hasHadLog(NodeView node) throws IOException {
     return !patterns(node).isEmpty();
   }

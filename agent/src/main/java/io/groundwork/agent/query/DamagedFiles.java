@@ -34,8 +34,12 @@ public record DamagedFiles(List<DamagedFile> files, List<String> unverified) imp
     ALWAYS,
     /** Only if their names show that a voter has lost a log. That costs a healthy one no time. */
     LOG_LOST,
-/** Only if the names, or the open files of its process, show that a running voter has lost a log. */
-LOG_LOST_WHILE_RUNNING }
+    /**
+     * Only if the names, or the open files of its process, show that a running voter has lost a
+     * log.
+     */
+    LOG_LOST_WHILE_RUNNING
+  }
 
   /** Which of a broker's segments are compared with their checksums. */
   public enum Segments {

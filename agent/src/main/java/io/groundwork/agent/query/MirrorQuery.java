@@ -28,9 +28,9 @@ public sealed interface MirrorQuery<A extends Answer> extends NodeQuery<A>, Node
   record Site(RestEndpoint worker, String libraries) {}
 
   /** Asks for the jar with MirrorMaker's admin client, in Base64. */
-record PackAdmin(int timeoutMillis) implements MirrorQuery<Answer.Text>, ReadOnly<Answer.Text> {}
+  record PackAdmin(int timeoutMillis) implements MirrorQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
-record ReadSource(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
+  record ReadSource(ClusterLogin source, MirrorSelection selection, int timeoutMillis)
       implements MirrorQuery<MirrorAnswer.Contact>, ReadOnly<MirrorAnswer.Contact> {}
 
   record ReadTarget(ClusterLogin target, MirrorSelection selection, int timeoutMillis)

@@ -1,16 +1,18 @@
 package io.groundwork.agent.resource;
 
-import java.util.Base64;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.FileModes;
 import java.io.IOException;
-import io.groundwork.agent.query.MirrorQuery;
-import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.resource.drift.Drift;
-import io.groundwork.agent.node.NodeView.PathStatus;
-import io.groundwork.agent.node.Node;
+import java.util.Base64;
 import java.util.List;
+
 /**
- * The jar with which a worker's mirrors create copies that accept every message. The probe has its class. The bytes depend on the compiler, so the number in the name stands for the content.
+ * The jar with which a worker's mirrors create copies that accept every message. The probe has its
+ * class. The bytes depend on the compiler, so the number in the name stands for the content.
  */
 public record MirrorAdminJar(String path) implements Resource {
   public static final String DIRECTORY = "/opt/groundwork-mirror";

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * A change of the node's {@link DataRecord}, with the files of its {@link DataGuard}. It belongs to
@@ -41,6 +42,9 @@ public record RecordedData(
     List<RecordedDirectory> expected,
     Map<String, DirectoryState.Content> contents)
     implements Resource {
+  /** The directories that may have been created for a drop-in. */
+  private static final Pattern DROP_IN_FOLDER =
+      Pattern.compile(".*\\.service\\.d|/usr/local/lib/systemd.*");
 
   /** A directory with the component that declares it. */
   public record Declared(String component, DataDirectory directory) {}
@@ -185,8 +189,9 @@ public record RecordedData(
   private static void delete(Node node, String path) throws IOException {
     node.delete(path);
     String parent = path.substring(0, path.lastIndexOf('/'));
-    if (path.endsWith(DataGuard.DROP_IN) && node.list(parent).isEmpty()) {
+    while (DROP_IN_FOLDER.matcher(parent).matches() && node.list(parent).isEmpty()) {
       TreeRemoval.removeEmpty(node, parent);
+      parent = parent.substring(0, parent.lastIndexOf('/'));
     }
   }
 }

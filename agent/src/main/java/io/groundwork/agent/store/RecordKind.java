@@ -17,7 +17,7 @@ public enum RecordKind {
   DATA("data", 1),
   DATA_OFFSETS("data-offsets", 1),
   DATA_CHECKPOINTS("data-checkpoints", 1),
-DATA_LOGS("data-logs.*", 1),
+  DATA_LOGS("data-logs.*", 1),
   REBOOT_ROUND("reboot-round", 1),
   REINSTALL_ROUND("reinstall-round", 2),
   KUBERNETES_UPGRADE("kubernetes-upgrade", 1),

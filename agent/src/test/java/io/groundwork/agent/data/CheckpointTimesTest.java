@@ -1,14 +1,16 @@
 package io.groundwork.agent.data;
 
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The broker starts with a checkpoint of second 5000, and logs until second 9000. */
 class CheckpointTimesTest {
   private static final String CHECKPOINT = "/data/" + CheckpointTimes.CHECKPOINT;
@@ -26,10 +28,19 @@ class CheckpointTimesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"8995, orders, false", "7000, orders, true", "1000, orders, true", "5000, orders, false", "7000, deleted, false"})
-  void afterACrashOnlyACheckpointThatTheBrokerWouldHaveRenewedIsTooOld(long written, String topic, boolean isOld) throws Exception {
-    String sample = Files.readString(Path.of("src/test/resources/data-checkpoints-1/data-checkpoints"));
-    Files.writeString(note, Files.readString(note).replaceFirst("boot=.*", sample.lines().toList().get(1)));
+  @CsvSource({
+    "8995, orders, false",
+    "7000, orders, true",
+    "1000, orders, true",
+    "5000, orders, false",
+    "7000, deleted, false"
+  })
+  void afterACrashOnlyACheckpointThatTheBrokerWouldHaveRenewedIsTooOld(
+      long written, String topic, boolean isOld) throws Exception {
+    String sample =
+        Files.readString(Path.of("src/test/resources/data-checkpoints-1/data-checkpoints"));
+    Files.writeString(
+        note, Files.readString(note).replaceFirst("boot=.*", sample.lines().toList().get(1)));
     assertThat(note).hasContent(sample.replace("/data", host.at("/data").toString()));
     host.write(CHECKPOINT, "0\n1\n" + topic + " 0 600\n", written);
     // systemd calls this after a start that a missing disk has failed.
@@ -38,7 +49,8 @@ class CheckpointTimesTest {
     assertThat(host.guard().contains("older than at the machine's crash")).isEqualTo(isOld);
 
     Files.writeString(note, sample);
-    assertThat(OffsetsAtStop.OF_BROKER.outdated("/data", host.view())).isEqualTo(isOld ? List.of(CheckpointTimes.CHECKPOINT) : List.of());
+    assertThat(OffsetsAtStop.OF_BROKER.outdated("/data", host.view()))
+        .isEqualTo(isOld ? List.of(CheckpointTimes.CHECKPOINT) : List.of());
   }
 
   @Test

@@ -179,7 +179,8 @@ class DataGuardTest {
     Path log = Files.createFile(data.resolve("version-2/log.100000006"));
     assertThat(guard(entry, "--stopped", ZOOKEEPER)).isZero();
     assertThat(guard(entry, ZOOKEEPER)).isZero();
-    log = Files.move(log, log.resolveSibling("log.200000001")); Files.move(log.resolveSibling("snapshot.100000005"), log.resolveSibling("snapshot.200000003"));
+    log = Files.move(log, log.resolveSibling("log.200000001"));
+    Files.move(log.resolveSibling("snapshot.100000005"), log.resolveSibling("snapshot.200000003"));
     assertThat(guard(entry, ZOOKEEPER)).isZero();
 
     Files.delete(log);

@@ -1,32 +1,45 @@
 package io.groundwork.agent.data;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import io.groundwork.agent.node.LiveView;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import io.groundwork.agent.node.NodeView;
-import java.nio.file.Files;
-import io.groundwork.agent.node.SystemCommands;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.attribute.FileTime;
+
+import io.groundwork.agent.node.LiveView;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.SystemCommands;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+
 /** A host below a temporary directory, whose one member has its files in /data. */
 record GuardedHost(Path root, String unit) {
-  Path at(String path) { return root.resolve(path.substring(1)); }
+  Path at(String path) {
+    return root.resolve(path.substring(1));
+  }
 
   /** Writes a file, and dates it in seconds since 1970. */
   Path write(String path, String text, long seconds) throws IOException {
     Files.createDirectories(at(path).getParent());
-    return Files.setLastModifiedTime(Files.writeString(at(path), text), FileTime.fromMillis(seconds * 1000));
+    return Files.setLastModifiedTime(
+        Files.writeString(at(path), text), FileTime.fromMillis(seconds * 1000));
   }
 
-  NodeView view() { return new LiveView(root, new SystemCommands()); }
+  NodeView view() {
+    return new LiveView(root, new SystemCommands());
+  }
 
-  /** Runs the guard as systemd does, with this JVM as the member's process. Returns why it refuses. */
+  /**
+   * Runs the guard as systemd does, with this JVM as the member's process. Returns why it refuses.
+   */
   String guard(String... option) throws IOException, InterruptedException {
     String data = at("/data").toString();
-    DataRecord record = DataRecord.NONE.with("own", new DataDirectory(data, DataDirectory.Kind.MEMBER, unit), new LiveView().directoryState(data));
+    DataRecord record =
+        DataRecord.NONE.with(
+            "own",
+            new DataDirectory(data, DataDirectory.Kind.MEMBER, unit),
+            new LiveView().directoryState(data));
     Path script = write(DataGuard.PROGRAM, new DataGuard(record).files().get(DataGuard.PROGRAM), 0);
     List<String> command = new ArrayList<>(List.of("sh", script.toString()));
     command.addAll(List.of(option));

@@ -1,20 +1,22 @@
 package io.groundwork.agent.data;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import java.util.List;
-import io.groundwork.agent.query.DamagedFiles;
-import java.time.Instant;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.damage.DamagedFileSearch;
+import io.groundwork.agent.query.DamagedFiles;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import io.groundwork.agent.damage.DamagedFileSearch;
-import java.nio.file.Path;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** ZooKeeper loses logs while it runs. The guard and the search for damaged files must agree. */
 class QuorumLogsTest {
   private static final String FOLDER = "/data/version-2/";
@@ -30,9 +32,20 @@ class QuorumLogsTest {
   }
 
   private List<String> missing() {
-    DamagedFiles.Query query = new DamagedFiles.Query(host.unit(), List.of("/data"), DamagedFiles.Segments.NONE, null, 60_000, DamagedFiles.Occasion.LOG_LOST);
-    return ((DamagedFiles) DamagedFileSearch.answer(query, host.view())).files().stream()
-        .map(DamagedFiles.DamagedFile::path).filter(path -> Files.notExists(host.at(path))).map(path -> path.substring(FOLDER.length())).toList();
+    DamagedFiles.Query query =
+        new DamagedFiles.Query(
+            host.unit(),
+            List.of("/data"),
+            DamagedFiles.Segments.NONE,
+            null,
+            60_000,
+            DamagedFiles.Occasion.LOG_LOST);
+    return ((DamagedFiles) DamagedFileSearch.answer(query, host.view()))
+        .files().stream()
+            .map(DamagedFiles.DamagedFile::path)
+            .filter(path -> Files.notExists(host.at(path)))
+            .map(path -> path.substring(FOLDER.length()))
+            .toList();
   }
 
   private void snapshot(String zxid) throws IOException {
@@ -85,6 +98,8 @@ class QuorumLogsTest {
     Files.move(host.at(FOLDER + "log.200000001"), host.at(FOLDER + "log." + first));
 
     assertThat(missing()).hasSize(lost);
-    assertThat(host.guard().lines()).hasSize(lost).allMatch(line -> line.contains("before log." + first));
+    assertThat(host.guard().lines())
+        .hasSize(lost)
+        .allMatch(line -> line.contains("before log." + first));
   }
 }

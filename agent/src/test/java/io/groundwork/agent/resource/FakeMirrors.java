@@ -56,7 +56,9 @@ final class FakeMirrors {
       records.put(
           store.name(),
           MirrorRecord.parse(store.name(), Objects.requireNonNull(store.stored()).text()));
-    } else if (query instanceof MirrorQuery.PackAdmin) { return new Answer.Text("UEs="); } else if (query instanceof MirrorQuery.LiftBlock lift) {
+    } else if (query instanceof MirrorQuery.PackAdmin) {
+      return new Answer.Text("UEs=");
+    } else if (query instanceof MirrorQuery.LiftBlock lift) {
       blocks.removeIf(block -> block.name().equals(lift.name()));
     } else {
       return new MirrorAnswer.Blocks(List.copyOf(blocks));

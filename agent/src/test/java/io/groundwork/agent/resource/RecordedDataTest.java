@@ -207,14 +207,16 @@ class RecordedDataTest {
     DataDirectory logs = new DataDirectory(EXPORT, Kind.MEMBER, "kafka.service");
     RecordedData broker =
         new RecordedData(List.of(new Declared("kafka", logs)), List.of(), List.of(EXPORT));
-Path limit = machine.at("/usr/local/lib/systemd/system/kafka.service.d/0-groundwork-data.conf");
-Files.createDirectories(machine.at("/usr/local"));
+    Path limit = machine.at("/usr/local/lib/systemd/system/kafka.service.d/0-groundwork-data.conf");
+    Files.createDirectories(machine.at("/usr/local"));
 
-apply(broker);
+    apply(broker);
 
-assertThat(limit).content().contains("TimeoutStopSec=540");
-assertThat(limit.getFileName().toString()).isLessThan("00-a.conf");
+    assertThat(limit).content().contains("TimeoutStopSec=540");
+    assertThat(limit.getFileName().toString()).isLessThan("00-a.conf");
     assertThat(machine.at(folder + DataGuard.DROP_IN)).content().doesNotContain("Timeout");
+    apply(new RecordedData(List.of(), List.of(), List.of(EXPORT)));
+    assertThat(machine.at("/usr/local/lib")).isEmptyDirectory();
     assertThat(machine.commands).noneMatch(command -> command.contains("restart"));
   }
 }

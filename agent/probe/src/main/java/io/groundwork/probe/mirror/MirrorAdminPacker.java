@@ -1,12 +1,12 @@
 package io.groundwork.probe.mirror;
 
-import java.util.Base64;
 import io.groundwork.agent.query.Answer;
-import java.io.InputStream;
-import java.io.IOException;
-import java.util.Objects;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 

@@ -204,7 +204,8 @@ public final class InstallCommand extends HostCommand {
     CorrectedPasswords.report(plan, context.runInputs().events());
     PendingTakeovers.announce(context, plan);
     List<String> question = new ArrayList<>(change.stages().consequences());
-    question.addAll(new ComponentRecords(context).announce(plan)); question.addAll(new ForgottenStorage(context).announce(plan));
+    question.addAll(new ComponentRecords(context).announce(plan));
+    question.addAll(new ForgottenStorage(context).announce(plan));
     if (changes.components().stream().anyMatch(ComponentChange::oneAtATime)
         || change.stages().expects(Timing.TRANSITION)
         || change.stages().expects(Timing.MAINTENANCE)) {

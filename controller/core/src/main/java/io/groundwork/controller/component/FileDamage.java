@@ -1,12 +1,12 @@
 package io.groundwork.controller.component;
 
-import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.agent.query.DamagedFiles.Segments;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -44,15 +44,31 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
   }
 
   /** Returns the error about a running ZooKeeper member that has lost a log. */
-public static Optional<Finding> lostWhileRunning(String host, List<String> directories, NodeQueries nodeQueries) {
-String unit = QuorumLogs.ZOOKEEPER;
-DamagedFiles.Query query = new DamagedFiles.Query(unit, directories, Segments.NONE, null, SEARCH_MILLIS, DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
-return find(host, query, nodeQueries).map(damage -> Finding.error(host, CHECK, damage.seen(),
-"until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back",
-Advice.of(HostTask.STOP_UNIT.on(host, unit), AdviceStep.run("rebuild", "--host", host))));
-}
+  public static Optional<Finding> lostWhileRunning(
+      String host, List<String> directories, NodeQueries nodeQueries) {
+    String unit = QuorumLogs.ZOOKEEPER;
+    DamagedFiles.Query query =
+        new DamagedFiles.Query(
+            unit,
+            directories,
+            Segments.NONE,
+            null,
+            SEARCH_MILLIS,
+            DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+    return find(host, query, nodeQueries)
+        .map(
+            damage ->
+                Finding.error(
+                    host,
+                    CHECK,
+                    damage.seen(),
+                    "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back",
+                    Advice.of(
+                        HostTask.STOP_UNIT.on(host, unit),
+                        AdviceStep.run("rebuild", "--host", host))));
+  }
 
-/** Returns the files that a search finds; nothing if the host does not answer. */
+  /** Returns the files that a search finds; nothing if the host does not answer. */
   public static Optional<FileDamage> find(
       String host, DamagedFiles.Query query, NodeQueries nodeQueries) {
     return nodeQueries

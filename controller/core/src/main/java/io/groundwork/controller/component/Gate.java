@@ -40,10 +40,14 @@ public interface Gate {
     return false;
   }
 
-  /** Returns whether this precondition also holds for a start of its component that applies no edit. */
-default boolean guardsEveryStart() { return false; }
+  /**
+   * Returns whether this precondition also holds for a start of its component that applies no edit.
+   */
+  default boolean guardsEveryStart() {
+    return false;
+  }
 
-/**
+  /**
    * Returns the gate to check when the run does not apply this gate's phase, as with {@code
    * --limit} or after a reboot. It must not wait for the phase's changes.
    */

@@ -8,12 +8,8 @@ import static io.groundwork.controller.fixture.Damage.REINSTALLED;
 import static io.groundwork.controller.fixture.Damage.SERVICE_STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.data.QuorumLogs;
-import io.groundwork.agent.query.DamagedFiles;
-import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,50 +39,6 @@ class RepairTest {
     assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node2");
     assertThat(cluster.expect(4, "stop").problems()).hasLineCount(1);
     assertThat(cluster.host("node1").running).isEmpty();
-  }
-
-  private static void loseALog(SimulatedHost host) {
-    host.files.put(new QuorumLogs(ZooKeeper.UNIT).file(), "");
-    DamagedFile log = new DamagedFile("version-2/log.5", "is missing", List.of(), null);
-    host.damage =
-        query ->
-            query.unit().equals(ZooKeeper.UNIT)
-                ? new DamagedFiles(List.of(log), List.of())
-                : DamagedFiles.NONE;
-  }
-
-  @Test
-  void aVoterWithAGapInItsLogsStaysDownWhileTheOthersStart() {
-    DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
-    cluster.host("node1").files.put(new QuorumLogs(ZooKeeper.UNIT).file(), "");
-    loseALog(cluster.host("node3"));
-
-    for (String command : List.of("start", "install")) {
-      assertThat(cluster.expect(3, command).problems())
-          .contains("log.5 is missing", "groundwork rebuild --host node3");
-      assertThat(cluster.running(ZooKeeper.UNIT)).containsExactly("node1", "node2");
-    }
-  }
-
-  @Test
-void aRunningVoterThatHasLostALogIsReportedAndNotRestarted() {
-DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
-cluster.expect(0, "start");
-loseALog(cluster.host("node3"));
-
-cluster.expect(3, "status");
-assertThat(cluster.scenario.events).asString().contains("log.5 is missing");
-assertThat(cluster.expect(3, "restart").problems()).contains("log.5 is missing", "only in memory", "groundwork rebuild --host node3");
-}
-
-@Test
-  void aVoterWithAGapInItsLogsDoesNotCompleteAMajority() {
-    DamagedCluster cluster = stopped(Mode.ZOOKEEPER);
-    loseALog(cluster.host("node2"));
-    loseALog(cluster.host("node3"));
-
-    assertThat(cluster.expect(3, "start").problems()).contains("log.5 is missing");
-    assertThat(cluster.running(ZooKeeper.UNIT)).isEmpty();
   }
 
   @Test

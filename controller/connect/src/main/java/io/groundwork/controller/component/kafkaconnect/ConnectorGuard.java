@@ -1,9 +1,9 @@
 package io.groundwork.controller.component.kafkaconnect;
 
-import io.groundwork.controller.component.Gate;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -56,7 +56,9 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
     boolean mayHaveMirror =
         !ListedMirror.all(planContext.inventory()).isEmpty()
             && !workers.brokers().isNew(planContext);
-    DeferredCheck edits = new BeforeStart(this); List<Gate> gates = mayHaveMirror ? List.of(edits, new PositionsKept(this)) : List.of(edits); return (hasRun() || mayHaveMirror) && workers.running().isEmpty()
+    DeferredCheck edits = new BeforeStart(this);
+    List<Gate> gates = mayHaveMirror ? List.of(edits, new PositionsKept(this)) : List.of(edits);
+    return (hasRun() || mayHaveMirror) && workers.running().isEmpty()
         ? Optional.of(edits.phase().withGates(gates))
         : Optional.empty();
   }
@@ -120,26 +122,36 @@ record ConnectorGuard(PlanContext planContext, Workers workers, List<WantedConne
   }
 
   /** A stored connector starts with the workers, whichever command starts them. */
-private record PositionsKept(ConnectorGuard guard) implements DeferredCheck {
-@Override public String name() { return "mirrors have their positions"; }
+  private record PositionsKept(ConnectorGuard guard) implements DeferredCheck {
+    @Override
+    public String name() {
+      return "mirrors have their positions";
+    }
 
-@Override public String component() { return Worker.NAME; }
+    @Override
+    public String component() {
+      return Worker.NAME;
+    }
 
-@Override public boolean guardsEveryStart() { return true; }
+    @Override
+    public boolean guardsEveryStart() {
+      return true;
+    }
 
-@Override public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
-Map<String, ConnectorState> stored = guard.read(nodeQueries);
-List<Finding> found = new ArrayList<>();
-for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
-if (stored.containsKey(mirror.selection().messagesConnector())) {
-new LostPositions(mirror, nodeQueries).find(true).ifPresent(found::add);
-}
-}
-return found;
-}
-}
+    @Override
+    public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
+      Map<String, ConnectorState> stored = guard.read(nodeQueries);
+      List<Finding> found = new ArrayList<>();
+      for (Mirror mirror : Mirror.all(guard.planContext().inventory(), guard.workers())) {
+        if (stored.containsKey(mirror.selection().messagesConnector())) {
+          new LostPositions(mirror, nodeQueries).find(true).ifPresent(found::add);
+        }
+      }
+      return found;
+    }
+  }
 
-private record BeforeConnectors(ConnectorGuard guard) implements DeferredCheck {
+  private record BeforeConnectors(ConnectorGuard guard) implements DeferredCheck {
     @Override
     public String name() {
       return "connectors may change";

@@ -179,7 +179,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
   }
 
   /** Checks whether a directory is an export or a volume. */
-public static boolean isStorage(Declared declared) {
+  public static boolean isStorage(Declared declared) {
     Kind kind = declared.directory().kind();
     return kind.isForOthers() || kind == Kind.POD_STORE;
   }

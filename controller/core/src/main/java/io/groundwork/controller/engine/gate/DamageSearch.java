@@ -1,8 +1,8 @@
 package io.groundwork.controller.engine.gate;
 
-import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.QuorumLogs;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.PlanContext;
@@ -37,14 +37,20 @@ public record DamageSearch(RunContext context) {
   }
 
   /** Returns the error about a running ZooKeeper member that has lost a log. */
-public Optional<Finding> ofRunning(PlanContext hosts, String host, String unit) {
-Facts facts = hosts.facts().getOrDefault(host, Facts.NONE);
-if (!unit.equals(QuorumLogs.ZOOKEEPER) || !facts.isListening(unit) || !facts.unreadable().isEmpty()) { return Optional.empty(); }
-List<String> directories = directories(host, unit);
-return directories.isEmpty() ? Optional.empty() : FileDamage.lostWhileRunning(host, directories, context.sessionPool());
-}
+  public Optional<Finding> ofRunning(PlanContext hosts, String host, String unit) {
+    Facts facts = hosts.facts().getOrDefault(host, Facts.NONE);
+    if (!unit.equals(QuorumLogs.ZOOKEEPER)
+        || !facts.isListening(unit)
+        || !facts.unreadable().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> directories = directories(host, unit);
+    return directories.isEmpty()
+        ? Optional.empty()
+        : FileDamage.lostWhileRunning(host, directories, context.sessionPool());
+  }
 
-/** Returns the files as the cause of a failure. A log often has only their consequences. */
+  /** Returns the files as the cause of a failure. A log often has only their consequences. */
   Optional<RecognizedCause> cause(String host, String unit, Optional<RecognizedCause> logged) {
     String next = FileDamage.repair(host).text();
     String line = logged.map(RecognizedCause::line).orElse("");

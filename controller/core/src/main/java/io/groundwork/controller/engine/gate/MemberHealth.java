@@ -60,7 +60,8 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
                             () -> new MemberConnections(context, hosts, member).findings(members)));
                 LiveChecks live = member.liveChecks(hosts);
                 for (Host host : members) {
-                  own.add(context.executor().start(() -> process(host, name + ".service"))); own.add(context.executor().start(() -> lostLog(host, name + ".service")));
+                  own.add(context.executor().start(() -> process(host, name + ".service")));
+                  own.add(context.executor().start(() -> lostLog(host, name + ".service")));
                   own.add(
                       context
                           .executor()
@@ -76,9 +77,11 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
     return findings;
   }
 
-  private List<Finding> lostLog(Host host, String unit) { return new DamageSearch(context).ofRunning(hosts, host.name(), unit).stream().toList(); }
+  private List<Finding> lostLog(Host host, String unit) {
+    return new DamageSearch(context).ofRunning(hosts, host.name(), unit).stream().toList();
+  }
 
-private List<Finding> process(Host host, String unit) {
+  private List<Finding> process(Host host, String unit) {
     QueryResult<ProcessHealth> result =
         context.sessionPool().ask(host.name(), new ProcessHealth.Query(unit, QUERY_MILLIS));
     if (!result.isAnswered()) {

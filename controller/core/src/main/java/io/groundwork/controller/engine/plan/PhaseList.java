@@ -1,10 +1,10 @@
 package io.groundwork.controller.engine.plan;
 
-import io.groundwork.controller.component.Gate;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Takeover;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
@@ -97,20 +97,23 @@ public record PhaseList(List<Phase> phases) {
   }
 
   /** Returns the {@link #services}, each after the gates that guard every start of them. */
-public PhaseList guardedServices(BiFunction<String, Service, Resource> as) {
-List<Phase> all = new ArrayList<>();
-for (Phase start : services(as).phases()) {
-List<Gate> guards = phases.stream().flatMap(phase -> phase.gates().stream())
-.filter(gate -> gate.guardsEveryStart() && gate.component().equals(start.component())).toList();
-if (!guards.isEmpty() && !start.resourcesByHost().isEmpty()) {
-all.add(new Phase(start.component(), "Review", Map.of()).withGates(guards));
-}
-all.add(start);
-}
-return new PhaseList(all);
-}
+  public PhaseList guardedServices(BiFunction<String, Service, Resource> as) {
+    List<Phase> all = new ArrayList<>();
+    for (Phase start : services(as).phases()) {
+      List<Gate> guards =
+          phases.stream()
+              .flatMap(phase -> phase.gates().stream())
+              .filter(gate -> gate.guardsEveryStart() && gate.component().equals(start.component()))
+              .toList();
+      if (!guards.isEmpty() && !start.resourcesByHost().isEmpty()) {
+        all.add(new Phase(start.component(), "Review", Map.of()).withGates(guards));
+      }
+      all.add(start);
+    }
+    return new PhaseList(all);
+  }
 
-/** Returns the phases that a reset reverts on these hosts; see {@link #of}. */
+  /** Returns the phases that a reset reverts on these hosts; see {@link #of}. */
   public static PhaseList installed(
       RunInputs runInputs,
       PlanContext planContext,

@@ -24,14 +24,18 @@ record LostLogs(RunContext context, PlanContext hosts) {
   List<Finding> ofStarted(ClusterPlan plan) {
     return plan.drifted()
         .flatMap(
-            item -> startedUnit(item).flatMap(unit -> beforeStart(item.hostPhase().host(), unit).stream()))
+            item ->
+                startedUnit(item)
+                    .flatMap(unit -> beforeStart(item.hostPhase().host(), unit).stream()))
         .distinct()
         .toList();
   }
 
-  private Optional<Finding> beforeStart(String host, String unit) { return of(host, unit).or(() -> new DamageSearch(context).ofRunning(hosts, host, unit)); }
+  private Optional<Finding> beforeStart(String host, String unit) {
+    return of(host, unit).or(() -> new DamageSearch(context).ofRunning(hosts, host, unit));
+  }
 
-private static Stream<String> startedUnit(ClusterPlan.Item item) {
+  private static Stream<String> startedUnit(ClusterPlan.Item item) {
     if (item.resource() instanceof Service.ServiceRestarted restarted) {
       return Stream.of(restarted.unit());
     }

@@ -48,16 +48,23 @@ public final class WorkloadPhases {
     phases.add(
         apply(planContext, component, controlPlane, manifests, gates)
             .withSteps(lacksNode(planContext, component) ? List.of() : steps));
-phases.add(complete(planContext, component, controlPlane, completion));
+    phases.add(complete(planContext, component, controlPlane, completion));
     return phases;
   }
 
   /** Returns the phase after the gates, which tells the pods that their service has data. */
-public static Phase complete(PlanContext planContext, String component, Host controlPlane, ManifestFile completion) {
-return phase(planContext, component, "Complete", controlPlane, objects(planContext, completion), List.of());
-}
+  public static Phase complete(
+      PlanContext planContext, String component, Host controlPlane, ManifestFile completion) {
+    return phase(
+        planContext,
+        component,
+        "Complete",
+        controlPlane,
+        objects(planContext, completion),
+        List.of());
+  }
 
-/** Returns the phase that checks the edits of a workload, if no API server could be asked. */
+  /** Returns the phase that checks the edits of a workload, if no API server could be asked. */
   public static List<Phase> review(PlanContext planContext, String component, Host controlPlane) {
     return new WorkloadEdits(planContext, component).gate(controlPlane).stream().toList();
   }

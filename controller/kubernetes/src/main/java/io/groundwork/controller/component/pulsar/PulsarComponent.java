@@ -157,7 +157,10 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
               phases.add(
                   WorkloadPhases.apply(
                       planContext, NAME, host, manifests.subList(0, 1), List.of()));
-              phases.add(release(planContext, host, settings, placement, manifests.get(1))); phases.add(WorkloadPhases.complete(planContext, NAME, host, ZooKeeperGuard.manifest(settings.namespace())));
+              phases.add(release(planContext, host, settings, placement, manifests.get(1)));
+              phases.add(
+                  WorkloadPhases.complete(
+                      planContext, NAME, host, ZooKeeperGuard.manifest(settings.namespace())));
               // After the gates, the cluster has the keys. Before, both hosts could generate some.
               List<Resource> tokens =
                   List.of(tokens(settings, PulsarValues.of(settings, placement)));

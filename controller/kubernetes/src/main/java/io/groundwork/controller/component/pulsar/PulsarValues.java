@@ -57,11 +57,15 @@ public record PulsarValues(
   }
 
   /**
-* Checks whether the text has the {@link ZooKeeperGuard}. The revision is computed without it, so that a release of version 1.3.0 gets it with its next change, and does not restart for it alone.
-*/
-public boolean hasGuard() { return !revision.isEmpty(); }
+   * Checks whether the text has the {@link ZooKeeperGuard}. The revision is computed without it, so
+   * that a release of version 1.3.0 gets it with its next change, and does not restart for it
+   * alone.
+   */
+  public boolean hasGuard() {
+    return !revision.isEmpty();
+  }
 
-/** Returns the administrators by the chart's name for them, sorted. */
+  /** Returns the administrators by the chart's name for them, sorted. */
   public List<Map.Entry<String, String>> administrators() {
     return ADMINISTRATORS.entrySet().stream().sorted(Map.Entry.comparingByKey()).toList();
   }
@@ -124,7 +128,9 @@ public boolean hasGuard() { return !revision.isEmpty(); }
     PARTS.forEach(part -> all.withObjectProperty(part).put("restartPodsOnConfigMapChange", true));
     ArrayNode marker = all.withArrayProperty(EXTRA_OBJECTS);
     all.remove(EXTRA_OBJECTS);
-    ObjectNode given = ChartValues.of(settings.values()); ZooKeeperGuard.keepIn(given, all.path("zookeeper")); ChartValues.merge(all, given);
+    ObjectNode given = ChartValues.of(settings.values());
+    ZooKeeperGuard.keepIn(given, all.path("zookeeper"));
+    ChartValues.merge(all, given);
     if (all.path(EXTRA_OBJECTS) instanceof ArrayNode others) {
       marker.addAll(others);
     }

@@ -1,22 +1,26 @@
 package io.groundwork.controller.component.pulsar;
 
-import io.groundwork.controller.component.kubernetes.ManifestFile;
-import io.groundwork.controller.component.kubernetes.ConfigFile;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.groundwork.controller.component.kubernetes.ConfigFile;
+import io.groundwork.controller.component.kubernetes.ManifestFile;
 import java.util.List;
+
 /**
- * Keeps a pod of Pulsar's ZooKeeper from voting with an emptied volume. Its script is in a ConfigMap that exists only after the first complete start, when all volumes have data.
+ * Keeps a pod of Pulsar's ZooKeeper from voting with an emptied volume. Its script is in a
+ * ConfigMap that exists only after the first complete start, when all volumes have data.
  */
 final class ZooKeeperGuard {
-  private static final ConfigFile SCRIPT = ConfigFile.ofProgram(ZooKeeperGuard.class, "empty-volume.sh");
+  private static final ConfigFile SCRIPT =
+      ConfigFile.ofProgram(ZooKeeperGuard.class, "empty-volume.sh");
   private static final String COMMAND = "additionalCommand";
 
   private ZooKeeperGuard() {}
 
   static ManifestFile manifest(String namespace) {
-    return new ManifestFile("pulsar-complete.yaml",
+    return new ManifestFile(
+        "pulsar-complete.yaml",
         """
         # Written by Groundwork after the first complete start of Pulsar.
         apiVersion: v1
@@ -27,7 +31,8 @@ final class ZooKeeperGuard {
         data:
           %s: |
         %s
-        """.formatted(namespace, SCRIPT.name(), SCRIPT.indented()));
+        """
+            .formatted(namespace, SCRIPT.name(), SCRIPT.indented()));
   }
 
   /**

@@ -81,7 +81,12 @@ class PulsarComponentTest {
   @Test
   void theChartIsInstalledWhenEverythingElseIsReady() {
     List<Resource> resources = cluster.resources("pulsar", "cp1");
-    assertThat(resources).map(Resource::id).endsWith(release().id(), "file /etc/kubernetes/groundwork/pulsar-complete.yaml", "objects pulsar-complete");
+    assertThat(resources)
+        .map(Resource::id)
+        .endsWith(
+            release().id(),
+            "file /etc/kubernetes/groundwork/pulsar-complete.yaml",
+            "objects pulsar-complete");
     assertThat(cluster.resource(PulsarTokens.class, "pulsar", "cp1").subjects())
         .containsExactly("broker-admin", "admin", "proxy-admin");
     assertThat(release().chart()).isEqualTo("pulsar");

@@ -109,15 +109,21 @@ class PulsarValuesTest {
   }
 
   @Test
-void ownCommandsAndVolumesDoNotReplaceTheGuard() throws IOException {
-JsonNode member = values("values: {zookeeper: {additionalCommand: 'date;', extraVolumes: [{name: own}], extraVolumeMounts: null}}").get("zookeeper");
+  void ownCommandsAndVolumesDoNotReplaceTheGuard() throws IOException {
+    JsonNode member =
+        values(
+                "values: {zookeeper: {additionalCommand: 'date;', extraVolumes: [{name: own}], extraVolumeMounts: null}}")
+            .get("zookeeper");
 
-assertThat(member.get("additionalCommand").asText()).endsWith("empty-volume.sh || exit 1; date;");
-assertThat(member.get("extraVolumes")).map(each -> each.get("name").asText()).containsExactly("groundwork", "own");
-assertThat(member.get("extraVolumeMounts")).hasSize(1);
-}
+    assertThat(member.get("additionalCommand").asText())
+        .endsWith("empty-volume.sh || exit 1; date;");
+    assertThat(member.get("extraVolumes"))
+        .map(each -> each.get("name").asText())
+        .containsExactly("groundwork", "own");
+    assertThat(member.get("extraVolumeMounts")).hasSize(1);
+  }
 
-@Test
+  @Test
   void furtherObjectsDoNotReplaceTheMarker() throws IOException {
     JsonNode objects = values("values: {extraDeploy: [{kind: Service}]}").get("extraDeploy");
     assertThat(objects.findValuesAsText("kind")).containsExactly("ConfigMap", "Service");

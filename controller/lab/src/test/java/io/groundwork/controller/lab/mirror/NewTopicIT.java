@@ -1,18 +1,20 @@
 package io.groundwork.controller.lab.mirror;
 
-import io.groundwork.controller.lab.SiteContents;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.groundwork.controller.lab.NumberedTopics;
+
 import io.groundwork.controller.lab.Lab;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.MirrorSites;
-import java.util.Map;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
+import io.groundwork.controller.lab.NumberedTopics;
+import io.groundwork.controller.lab.OnLab;
+import io.groundwork.controller.lab.SiteContents;
 import io.groundwork.controller.lab.Suite;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** A topic that appears in the source between two installs. */
 @Tag(Suite.MIRROR)
 @OnLab
@@ -35,7 +37,9 @@ class NewTopicIT {
     sites.installBoth();
     source.create("events-early", Map.of());
     source.write("events-early", 1, Duration.ZERO);
-    sites.standby.set(MirrorSites.MIRRORS + "/prod", "{from: {inventory: prod.yaml}, topics: [events-*], groups: []}");
+    sites.standby.set(
+        MirrorSites.MIRRORS + "/prod",
+        "{from: {inventory: prod.yaml}, topics: [events-*], groups: []}");
     sites.inStandby(0, "install");
 
     source.create(TOPIC, Map.of("max.message.bytes", "100000"));

@@ -1,12 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.cluster;
 
-import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
+import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -124,12 +124,20 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
   }
 
   /** Checks whether it was last started without {@link MirrorAdminJar}, as by version 1.3.0. */
-public boolean lacksMirrorAdmin() {
-ServiceStartRecord record = ServiceStartRecord.of(facts, UNIT);
-return record != null && !record.unitFile().contains(MirrorAdminJar.DIRECTORY);
-}
+  public boolean lacksMirrorAdmin() {
+    return new InstalledMachine(facts).hasStarted(UNIT)
+        && !startedUnitHas(MirrorAdminJar.DIRECTORY);
+  }
 
-/** Checks whether it listened when the facts were read. */
+  /** Checks whether the unit of its last start has a path or a marker. */
+  public boolean startedUnitHas(String word) {
+    return new InstalledMachine(facts)
+        .lastStart(UNIT)
+        .filter(start -> start.unitFile().contains(word))
+        .isPresent();
+  }
+
+  /** Checks whether it listened when the facts were read. */
   public boolean isRunning() {
     return facts.listeners().stream().anyMatch(listener -> listener.unit().equals(UNIT));
   }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
-import io.groundwork.agent.resource.MirrorAdminJar;
 import static io.groundwork.agent.mirror.TopicConfigs.AFTER;
 import static io.groundwork.agent.mirror.TopicConfigs.BEFORE;
 import static io.groundwork.agent.mirror.TopicConfigs.DIFFERENCE;
@@ -10,6 +9,7 @@ import static io.groundwork.agent.mirror.TopicConfigs.SEGMENT_BYTES;
 import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.mirror.TopicConfigs;
 import io.groundwork.agent.query.TopicState;
+import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.agent.topics.RetentionPolicy;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
@@ -59,18 +59,22 @@ record CopyRules(KafkaSettings standby) {
             : "source");
   }
 
-  /** Returns the connector's settings with which the copies that MirrorMaker creates accept any message. */
-Map<String, String> forMirrorAdmin() {
-Map<String, String> settings = new TreeMap<>(Map.of("forwarding.admin.class", MirrorAdminJar.CLASS));
-String minimum = "target.admin." + MirrorAdminJar.MINIMUM;
-settings.put(minimum + MESSAGE_BYTES, Integer.toString(LARGEST_MESSAGE));
-for (String limit : hasTwoTimestampLimits() ? List.of(AFTER, BEFORE) : List.of(DIFFERENCE)) {
-settings.put(minimum + limit, NO_LIMIT);
-}
-return settings;
-}
+  /**
+   * Returns the connector's settings with which the copies that MirrorMaker creates accept any
+   * message.
+   */
+  Map<String, String> forMirrorAdmin() {
+    Map<String, String> settings =
+        new TreeMap<>(Map.of("forwarding.admin.class", MirrorAdminJar.CLASS));
+    String minimum = "target.admin." + MirrorAdminJar.MINIMUM;
+    settings.put(minimum + MESSAGE_BYTES, Integer.toString(LARGEST_MESSAGE));
+    for (String limit : hasTwoTimestampLimits() ? List.of(AFTER, BEFORE) : List.of(DIFFERENCE)) {
+      settings.put(minimum + limit, NO_LIMIT);
+    }
+    return settings;
+  }
 
-private boolean hasDefault(String expression) {
+  private boolean hasDefault(String expression) {
     return standby.properties().keySet().stream().anyMatch(name -> name.matches(expression));
   }
 

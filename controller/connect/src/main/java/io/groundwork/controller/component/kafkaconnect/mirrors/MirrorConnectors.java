@@ -133,7 +133,10 @@ public final class MirrorConnectors {
     settings.put("producer.override.enable.idempotence", "true");
     // The default would refuse messages that the topic accepts.
     settings.put("producer.override.max.request.size", Integer.toString(CopyRules.LARGEST_MESSAGE));
-    settings.putAll(filters(inventory, workers)); if (workers.haveMirrorAdmin()) { settings.putAll(CopyRules.of(inventory).forMirrorAdmin()); }
+    settings.putAll(filters(inventory, workers));
+    if (workers.haveMirrorAdmin()) {
+      settings.putAll(CopyRules.of(inventory).forMirrorAdmin());
+    }
     return settings;
   }
 

@@ -1,13 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.worker;
 
-import io.groundwork.agent.resource.MirrorAdminJar;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeTrials;
@@ -105,15 +104,16 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
       files.addAll(WorkerIdentity.files(planContext.inventory(), worker));
     }
     ArchiveFile archive = planContext.archive(release.archive().location());
-    List<Resource> directories = new ArrayList<>(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)));
-String libraries = worker.home() + "/libs/*";
-ServiceUnit unit = unit(worker, process, plugins, agent, libraries);
-if (getsMirrorAdmin(worker, unit)) {
-unit = unit(worker, process, plugins, agent, libraries + ":" + MirrorAdminJar.PATH);
-directories.add(new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false));
-directories.add(new MirrorAdminJar(MirrorAdminJar.PATH));
-}
-return new TarballService(NAME, release.version(), archive, unit)
+    List<Resource> directories =
+        new ArrayList<>(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)));
+    String libraries = worker.home() + "/libs/*";
+    ServiceUnit unit = unit(worker, process, plugins, agent, libraries);
+    if (getsMirrorAdmin(worker, unit)) {
+      unit = unit(worker, process, plugins, agent, libraries + ":" + MirrorAdminJar.PATH);
+      directories.add(new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false));
+      directories.add(new MirrorAdminJar(MirrorAdminJar.PATH));
+    }
+    return new TarballService(NAME, release.version(), archive, unit)
         .sharingProgram(release.product())
         .data(List.of(Worker.DATA))
         .directories(directories)
@@ -122,16 +122,21 @@ return new TarballService(NAME, release.version(), archive, unit)
   }
 
   /**
-* The jar is worth no restart, so a worker of an earlier release gets it with the next change of its unit. No worker may be away then: it would return without the jar, and fail its tasks.
-*/
-private boolean getsMirrorAdmin(Worker worker, ServiceUnit without) {
-ServiceStartRecord started = ServiceStartRecord.of(worker.facts(), Worker.UNIT);
-return started == null || !worker.lacksMirrorAdmin()
- || (!started.unitFile().contains(without.marker()) && workers.reachable().size() == workers.all().size());
-}
+   * The jar is worth no restart, so a worker of an earlier release gets it with the next change of
+   * its unit. No worker may be away then: it would return without the jar, and fail its tasks.
+   */
+  private boolean getsMirrorAdmin(Worker worker, ServiceUnit without) {
+    return !worker.lacksMirrorAdmin()
+        || (!worker.startedUnitHas(without.marker())
+            && workers.reachable().size() == workers.all().size());
+  }
 
-private ServiceUnit unit(
-      Worker worker, KafkaProcess process, PluginSet plugins, @Nullable JmxAgent agent, String classPath) {
+  private ServiceUnit unit(
+      Worker worker,
+      KafkaProcess process,
+      PluginSet plugins,
+      @Nullable JmxAgent agent,
+      String classPath) {
     ConnectSettings settings = worker.settings();
     List<String> inputs = new ArrayList<>(process.inputs(Worker.PROPERTIES, agent));
     if (worker.login() == Worker.Login.SCRAM) {

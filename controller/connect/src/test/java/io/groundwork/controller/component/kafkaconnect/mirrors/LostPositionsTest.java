@@ -1,26 +1,26 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
-import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.agent.query.ConnectAnswer;
-import io.groundwork.agent.query.TopicQuery;
-import io.groundwork.controller.fixture.FakeTopicCluster;
-import io.groundwork.controller.component.Gate;
-import io.groundwork.controller.engine.plan.PhaseList;
-import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.mirror.NameSample;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.io.IOException;
@@ -101,24 +101,36 @@ class LostPositionsTest {
   }
 
   @Test
-void startChecksThePositionsBeforeTheWorkers() {
-stopWorkers();
-clusters.standby.facts("node1").file(ServiceStartRecord.path(Broker.UNIT), "-cp /opt/kafka/4.4.0/libs/*");
-FakeTopicCluster kafka = new FakeTopicCluster();
-kafka.topic(WorkerTopic.CONFIGS.topic());
-clusters.answers.put(MirrorQuery.ReadConfigTopic.class, new ConnectAnswer.Connectors(clusters.workers.present));
-NodeQueries standby = (host, query) -> query instanceof TopicQuery.Describe ? kafka.answer(host, query) : answer(host, query);
+  void startChecksThePositionsBeforeTheWorkers() {
+    stopWorkers();
+    clusters
+        .standby
+        .facts("node1")
+        .file(ServiceStartRecord.path(Broker.UNIT), "-cp /opt/kafka/4.4.0/libs/*");
+    FakeTopicCluster kafka = new FakeTopicCluster();
+    kafka.topic(WorkerTopic.CONFIGS.topic());
+    clusters.answers.put(
+        MirrorQuery.ReadConfigTopic.class, new ConnectAnswer.Connectors(clusters.workers.present));
+    NodeQueries standby =
+        (host, query) ->
+            query instanceof TopicQuery.Describe ? kafka.answer(host, query) : answer(host, query);
 
-List<Phase> start = new PhaseList(clusters.standby.phases(Worker.NAME)).guardedServices((host, service) -> service).phases();
+    List<Phase> start =
+        new PhaseList(clusters.standby.phases(Worker.NAME))
+            .guardedServices((host, service) -> service)
+            .phases();
 
-assertThat(start).map(Phase::title).containsExactly("Review", "Start");
-Gate gate = start.get(0).gates().get(0);
-assertThat(gate.check(standby)).isInstanceOf(Verdict.Never.class).asString().contains("a second time into orders");
-filled = List.of();
-assertThat(gate.check(standby)).isInstanceOf(Verdict.Pass.class);
-}
+    assertThat(start).map(Phase::title).containsExactly("Review", "Start");
+    Gate gate = start.get(0).gates().get(0);
+    assertThat(gate.check(standby))
+        .isInstanceOf(Verdict.Never.class)
+        .asString()
+        .contains("a second time into orders");
+    filled = List.of();
+    assertThat(gate.check(standby)).isInstanceOf(Verdict.Pass.class);
+  }
 
-@Test
+  @Test
   void anOwnTopicThatOnlyAStarMatchesIsNoCopy() {
     clusters.standby.set(MirrorClusters.PROD + "/topics", "['*']");
     clusters.install();

@@ -1,22 +1,24 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
-import java.util.Map;
-import java.util.ArrayList;
-import io.groundwork.agent.resource.Unit;
-import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
-import org.junit.jupiter.api.Test;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.agent.resource.MirrorAdminJar;
-import java.nio.file.Path;
-import io.groundwork.controller.component.shared.service.ServiceStartRecord;
-import io.groundwork.controller.fixture.RecordingRun;
-import io.groundwork.controller.component.kafkaconnect.TwoWorkers;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.MirrorAdminJar;
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.kafkaconnect.TwoWorkers;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.fixture.RecordingRun;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** How workers and connectors get the admin client that raises the limits of new copies. */
 class NewCopiesTest {
   private static final String ADMIN = "forwarding.admin.class";
@@ -38,15 +40,21 @@ class NewCopiesTest {
   }
 
   private Map<String, String> connector() {
-    return MirrorConnectors.wanted(standby.inventory(), clusters.mirror().workers()).get(0).settings();
+    return MirrorConnectors.wanted(standby.inventory(), clusters.mirror().workers())
+        .get(0)
+        .settings();
   }
 
   @Test
   void theMirrorOfNewWorkersCreatesCopiesThatAcceptAnyMessage() {
-    assertThat(standby.resources(Worker.NAME, "c2")).contains(new MirrorAdminJar(MirrorAdminJar.PATH));
-    assertThat(connector()).containsEntry(ADMIN, MirrorAdminJar.CLASS)
+    assertThat(standby.resources(Worker.NAME, "c2"))
+        .contains(new MirrorAdminJar(MirrorAdminJar.PATH));
+    assertThat(connector())
+        .containsEntry(ADMIN, MirrorAdminJar.CLASS)
         .containsEntry("target.admin.groundwork.minimum.max.message.bytes", "33554432")
-        .containsEntry("target.admin.groundwork.minimum.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+        .containsEntry(
+            "target.admin.groundwork.minimum.message.timestamp.after.max.ms",
+            Long.toString(Long.MAX_VALUE));
   }
 
   @Test
@@ -81,6 +89,10 @@ class NewCopiesTest {
     start("c2", unit("c2"));
     run.runAll(whole, Timing.FOLLOW_UP);
 
-    assertThat(applied).singleElement().extracting(Phase::resourcesByHost).asString().contains(ADMIN);
+    assertThat(applied)
+        .singleElement()
+        .extracting(Phase::resourcesByHost)
+        .asString()
+        .contains(ADMIN);
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
 
-import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.Findings;
@@ -9,6 +8,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
@@ -94,7 +94,8 @@ public final class KafkaPreflight {
               "the libraries for snappy and zstd compression cannot be loaded from there",
               "Remount it with exec, or use other compression types.");
     }
-    DataOverlaps.check(findings, host, facts); new BrokerData(host, facts).olderThanCrash().forEach(findings::add);
+    DataOverlaps.check(findings, host, facts);
+    new BrokerData(host, facts).olderThanCrash().forEach(findings::add);
     for (String path : MetadataDirectory.planned(settings, facts)) {
       boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, path);
       DataDirectoryCheck.check(

@@ -1,13 +1,13 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.data.CheckpointTimes;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.agent.data.StoredReplicas;
 import io.groundwork.agent.facts.Fact;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -102,14 +102,21 @@ public record BrokerData(Host host, Facts facts) {
   }
 
   /** Warns of the log directories that are older than a crash. What they lack is not known. */
-public List<Finding> olderThanCrash() {
-return lacking().entrySet().stream().filter(each -> each.getValue().contains(CheckpointTimes.CHECKPOINT))
-.map(each -> Finding.warning(host.name(), "data-outdated", each.getKey() + " was last written long before its machine crashed",
-"if it is a backup, it lacks the later messages, and only those that another broker has come back",
-"If you have a newer copy, restore that before the broker starts.")).toList();
-}
+  public List<Finding> olderThanCrash() {
+    return lacking().entrySet().stream()
+        .filter(each -> each.getValue().contains(CheckpointTimes.CHECKPOINT))
+        .map(
+            each ->
+                Finding.warning(
+                    host.name(),
+                    "data-outdated",
+                    each.getKey() + " was last written long before its machine crashed",
+                    "if it is a backup, it lacks the later messages, and only those that another broker has come back",
+                    "If you have a newer copy, restore that before the broker starts."))
+        .toList();
+  }
 
-public Set<String> lackingNames() {
+  public Set<String> lackingNames() {
     return lacking().values().stream()
         .flatMap(List::stream)
         .collect(Collectors.toCollection(TreeSet::new));
