@@ -65,7 +65,11 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
                   .map(all -> select(request, all))
                   .orElseGet(() -> UnreadablePath.hanging(ofPath.path(), limit)));
         } catch (IOException e) {
-          answers.put(request, UnreadablePath.of(ofPath.path(), e));
+          UnreadablePath failure = UnreadablePath.of(ofPath.path(), e);
+          // A name says nothing about the file system. The resource that has it reports it.
+          if (!(request instanceof FactRequest.FileReadable) || failure.cause() != UnreadablePath.Cause.INVALID_NAME) {
+            answers.put(request, failure);
+          }
         }
       }
     }

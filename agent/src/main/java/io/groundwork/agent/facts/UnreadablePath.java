@@ -1,5 +1,6 @@
 package io.groundwork.agent.facts;
 
+import java.nio.file.InvalidPathException;
 import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -16,6 +17,8 @@ public record UnreadablePath(String path, Cause cause, String why) implements Fa
     DEAD,
     HANGING,
     TOO_LARGE,
+    /** The node's locale cannot express the name. */
+    INVALID_NAME,
     OTHER
   }
 
@@ -24,6 +27,9 @@ public record UnreadablePath(String path, Cause cause, String why) implements Fa
     String reason =
         error instanceof FileSystemException ofFile ? ofFile.getReason() : error.getMessage();
     String why = reason == null ? error.getClass().getSimpleName() : reason;
+    if (error.getCause() instanceof InvalidPathException) {
+      return new UnreadablePath(path, Cause.INVALID_NAME, why);
+    }
     return new UnreadablePath(
         path,
         SystemError.ofText(why).isDeadFileSystem() ? Cause.DEAD : Cause.OTHER,
@@ -38,6 +44,11 @@ public record UnreadablePath(String path, Cause cause, String why) implements Fa
   static UnreadablePath tooLarge(String path) {
     return new UnreadablePath(
         path, Cause.TOO_LARGE, path + ": larger than " + (FactReader.MAX_FILE >> 20) + " MiB");
+  }
+
+  /** Checks whether repairing or replacing a disk can help. */
+  public boolean isFaultOfFileSystem() {
+    return cause != Cause.TOO_LARGE && cause != Cause.INVALID_NAME;
   }
 
   /** Checks whether a request reads this path. */

@@ -164,6 +164,17 @@ class FactReaderTest {
     assertThat(facts.unreadable()).extracting(UnreadablePath::path).containsExactly("/data");
   }
 
+  /** No locale can express half of a surrogate pair. */
+  @Test
+  void aNameThatTheLocaleCannotExpressIsNoFaultOfTheDisk() throws IOException {
+    String path = "/srv/\ud800";
+
+    assertThat(read(root, List.of(new FactRequest.FileReadable(path))).unreadable()).isEmpty();
+    assertThat(read(root, List.of(new PathState(path))).unreadable())
+        .extracting(UnreadablePath::isFaultOfFileSystem)
+        .containsExactly(false);
+  }
+
   /** Returns the facts as the controller gets them, where equal requests find an answer. */
   private static Facts read(Path root, List<FactRequest<?>> requests) throws IOException {
     Facts facts =

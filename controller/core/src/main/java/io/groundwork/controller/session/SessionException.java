@@ -97,12 +97,14 @@ public class SessionException extends FailureException {
             case DEAD -> FailureKind.DISK.title();
             case HANGING -> "a file system hangs";
             case TOO_LARGE -> "a file is too large";
-            case OTHER -> "a path cannot be read";
+            case INVALID_NAME, OTHER -> "a path cannot be read";
           },
           path.why(),
-          path.cause() == UnreadablePath.Cause.TOO_LARGE
-              ? "Shorten the file or move it away, then run the command again."
-              : NEXT_STEP,
+          switch (path.cause()) {
+            case TOO_LARGE -> "Shorten the file or move it away, then run the command again.";
+            case INVALID_NAME -> "Fix the cause, then run the command again.";
+            case DEAD, HANGING, OTHER -> NEXT_STEP;
+          },
           ExitCodes.UNREACHABLE);
       this.path = path;
     }

@@ -41,7 +41,7 @@ public record HostDisks(RunContext context, PlanContext hosts) {
                       switch (each.cause()) {
                         case DEAD -> "dead disk";
                         case HANGING -> "hanging disk";
-                        case TOO_LARGE, OTHER -> "unreadable";
+                        case TOO_LARGE, INVALID_NAME, OTHER -> "unreadable";
                       };
                   lines.add(
                       new StatusLine(DISKS, host, subject, Level.ERROR, each.why())
@@ -49,7 +49,7 @@ public record HostDisks(RunContext context, PlanContext hosts) {
                               each.cause() == UnreadablePath.Cause.DEAD
                                   ? StatusKind.DEAD_DISK
                                   : StatusKind.DISK)
-                          .followedBy(SessionException.DiskException.NEXT_STEP));
+                          .followedBy(new SessionException.DiskException(host, each).nextStep()));
                 }
               }
             });
