@@ -10,6 +10,7 @@
   <description>Turns a list of bare machines into verified ZooKeeper, Kafka, NFS and Kubernetes-ready nodes.</description>
 
   <modules>
+    <module>controller/analysis</module>
     <module>inventory</module>
     <module>agent</module>
     <module>agent/login</module>
@@ -56,6 +57,7 @@
     <!-- What is configured wins over -DskipTests, so that must be asked for here. -->
     <skipTests>false</skipTests>
     <surefire.skip>${skipTests}</surefire.skip>
+    <analysis.skip>false</analysis.skip>
     <!-- The modules below controller/ share the samples and golden files in controller/src/test/resources. -->
     <tests.directory>${project.basedir}</tests.directory>
     <it.groups>main-job</it.groups>
@@ -395,6 +397,10 @@
           <workingDirectory>${tests.directory}</workingDirectory>
           <!-- The tests end before the optimizing compiler would pay. The property is that of ProxyLogin.allowForHttps. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.http.auth.tunneling.disabledSchemes= @{coverage.agent}</argLine>
+          <environmentVariables>
+            <!-- Every simulated plan would read the logs of this machine's real runs. -->
+            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
@@ -406,50 +412,13 @@
 
   <profiles>
     <profile>
-      <!-- The formatter, Error Prone and NullAway. They take three quarters of a build's time, and -Dquick leaves them out. -->
-      <id>static-checks</id>
+      <!-- The formatter. -Dquick leaves it out. -->
+      <id>format</id>
       <activation>
         <property><name>!quick</name></property>
       </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.groundwork -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF</arg>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-            <executions>
-              <execution>
-                <!-- Tests fix their fields in @BeforeEach and pass nulls on purpose; null checks there cost more than they find. -->
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -465,57 +434,17 @@
       </build>
     </profile>
     <profile>
-      <!-- -Dquick, for the launcher and .ci/test. The compiler creates these folders, which mark its classes as unchecked. -->
+      <!-- -Dquick, for the launcher and .ci/test: neither the formatter nor the static analysis. -->
       <id>quick</id>
       <activation>
         <property><name>quick</name></property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <generatedSourcesDirectory>${project.build.directory}/unchecked/main</generatedSourcesDirectory>
-              <generatedTestSourcesDirectory>${project.build.directory}/unchecked/test</generatedTestSourcesDirectory>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <analysis.skip>true</analysis.skip>
+      </properties>
     </profile>
     <profile>
-      <!-- The compiler takes the classes of a quick build as up to date, and would not check their sources. -->
-      <id>after-quick</id>
-      <activation>
-        <property><name>!quick</name></property>
-        <file><exists>${basedir}/target/unchecked</exists></file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>unchecked-classes</id>
-                <phase>initialize</phase>
-                <goals><goal>clean</goal></goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset><directory>${project.build.outputDirectory}</directory></fileset>
-                    <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
-                    <fileset><directory>${project.build.directory}/unchecked</directory></fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- -Dsuite=NAME: the lab tests of a suite, without those that CI runs, and no unit tests. -->
+      <!-- -Dsuite=NAME: the lab tests of a suite, without those that CI runs, and neither unit tests nor the static analysis. -->
       <id>suite</id>
       <activation>
         <property><name>suite</name></property>
@@ -524,6 +453,7 @@
         <it.groups>${suite}</it.groups>
         <it.excludedGroups>main-job,ci</it.excludedGroups>
         <surefire.skip>true</surefire.skip>
+        <analysis.skip>true</analysis.skip>
       </properties>
     </profile>
     <profile>
@@ -534,7 +464,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- -Dit.test=MyIT: these lab tests, whatever their tags, and no unit tests. -->
+      <!-- -Dit.test=MyIT: these lab tests, whatever their tags, and neither unit tests nor the static analysis. -->
       <id>named-tests</id>
       <activation>
         <property><name>it.test</name></property>
@@ -543,6 +473,7 @@
         <it.groups/>
         <it.excludedGroups/>
         <surefire.skip>true</surefire.skip>
+        <analysis.skip>true</analysis.skip>
       </properties>
     </profile>
     <profile>
@@ -641,7 +572,7 @@
                   <outputFormat>json</outputFormat>
                   <outputName>groundwork.cdx</outputName>
                   <includeProvidedScope>false</includeProvidedScope>
-                  <excludeArtifactId>groundwork-lab,groundwork-explorer,tarballs,jdk-tarball,kafka-tarball,zookeeper-tarball</excludeArtifactId>
+                  <excludeArtifactId>groundwork-analysis,groundwork-lab,groundwork-explorer,tarballs,jdk-tarball,kafka-tarball,zookeeper-tarball</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

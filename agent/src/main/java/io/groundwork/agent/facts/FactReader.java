@@ -67,7 +67,8 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
         } catch (IOException e) {
           UnreadablePath failure = UnreadablePath.of(ofPath.path(), e);
           // A name says nothing about the file system. The resource that has it reports it.
-          if (!(request instanceof FactRequest.FileReadable) || failure.cause() != UnreadablePath.Cause.INVALID_NAME) {
+          if (!(request instanceof FactRequest.FileReadable)
+              || failure.cause() != UnreadablePath.Cause.INVALID_NAME) {
             answers.put(request, failure);
           }
         }

@@ -1,9 +1,9 @@
 package io.groundwork.agent.facts;
 
-import java.nio.file.InvalidPathException;
 import io.groundwork.agent.error.SystemError;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.time.Duration;
 
 /**

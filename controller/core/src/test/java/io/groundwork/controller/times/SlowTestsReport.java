@@ -68,6 +68,8 @@ public final class SlowTestsReport implements TestExecutionListener {
     rows.stream()
         .filter(row -> row.seconds() > MUCH_SLOWER * usual(row, expected))
         .forEach(row -> System.out.println(slower(row, expected)));
+    // Surefire's forks run a test plan for each class.
+    rows.clear();
   }
 
   private static boolean isTopLevelClass(TestIdentifier test) {

@@ -49,7 +49,8 @@ record AbsenceReport(RunContext context, PlanContext reached) {
     Optional<Advice> advice = Optional.empty();
     if (cause instanceof SessionException.NoAnswerException && isInstalled) {
       advice = Optional.of(forMachine(host));
-    } else if (cause instanceof SessionException.DiskException disk && disk.path().map(UnreadablePath::isFaultOfFileSystem).orElse(true)) {
+    } else if (cause instanceof SessionException.DiskException disk
+        && disk.path().map(UnreadablePath::isFaultOfFileSystem).orElse(true)) {
       advice = Optional.of(forDisk(host, disk));
     }
     return advice
