@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.wire.Frame;
@@ -50,9 +51,7 @@ public final class Probe {
     for (Frame<Request.Query> next = reader.next(); next != null; next = reader.next()) {
       if (next instanceof Frame.Control<Request.Query>) {
         NodeQuery<?> query = ((Frame.Control<Request.Query>) next).message().query();
-        Thread thread = new Thread(new Task(next.id(), query), "question " + next.id());
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("question " + next.id(), new Task(next.id(), query));
       }
     }
     try {

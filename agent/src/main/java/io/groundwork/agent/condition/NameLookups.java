@@ -1,6 +1,7 @@
 package io.groundwork.agent.condition;
 
 import io.groundwork.agent.condition.Condition.Lookup;
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -34,9 +35,7 @@ final class NameLookups {
                 List<String> answer = ask.call();
                 return new Lookup(name, answer, millis(), true);
               });
-      Thread thread = new Thread(task, "lookup " + name);
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("lookup " + name, task);
     }
 
     private long millis() {

@@ -2,6 +2,7 @@ package io.groundwork.agent.condition;
 
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,7 +22,7 @@ public final class OutgoingConnections {
       throws IOException {
     ExecutorService threads =
         Executors.newFixedThreadPool(
-            Math.max(1, Math.min(AT_ONCE, endpoints.size())), OutgoingConnections::thread);
+            Math.max(1, Math.min(AT_ONCE, endpoints.size())), new DaemonThreads("knock"));
     try {
       List<Future<EndpointResult>> tries = new ArrayList<>();
       for (PortEndpoint portEndpoint : endpoints) {
@@ -63,12 +64,6 @@ public final class OutgoingConnections {
             default -> String.valueOf(e.getMessage());
           });
     }
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "knock");
-    thread.setDaemon(true);
-    return thread;
   }
 
   private OutgoingConnections() {}

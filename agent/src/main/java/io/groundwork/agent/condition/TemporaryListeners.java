@@ -2,6 +2,7 @@ package io.groundwork.agent.condition;
 
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,19 +70,16 @@ public final class TemporaryListeners implements AutoCloseable {
   }
 
   private void closeLater(long of, int millis) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                TimeUnit.MILLISECONDS.sleep(millis);
-                close(of);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            },
-            "doors");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start(
+        "doors",
+        () -> {
+          try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+            close(of);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   private synchronized void close(long of) {

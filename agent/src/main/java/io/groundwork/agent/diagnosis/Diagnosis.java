@@ -7,7 +7,6 @@ import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.node.SystemCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -225,8 +224,7 @@ public final class Diagnosis {
     }
 
     private long count(String path) throws IOException {
-      PathStatus pathStatus = view.stat(path);
-      if (pathStatus == null || !pathStatus.isFile()) {
+      if (!view.isFile(path)) {
         return 0;
       }
       String text = new String(view.read(path, MOST), StandardCharsets.US_ASCII);
@@ -270,8 +268,7 @@ public final class Diagnosis {
 
     private boolean isFile(String path) {
       try {
-        PathStatus pathStatus = view.stat(path);
-        return pathStatus != null && pathStatus.isFile();
+        return view.isFile(path);
       } catch (IOException | RuntimeException e) {
         return false;
       }

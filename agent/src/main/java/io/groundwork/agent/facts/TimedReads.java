@@ -1,5 +1,6 @@
 package io.groundwork.agent.facts;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.DirectoryIteratorException;
@@ -45,9 +46,7 @@ final class TimedReads<T> {
     tasks.keySet().removeAll(HANGING.keySet());
     Queue<FutureTask<T>> waiting = new ConcurrentLinkedQueue<>(tasks.values());
     while (!waiting.isEmpty()) {
-      Thread reader = new Thread(() -> runAll(waiting), "read");
-      reader.setDaemon(true);
-      reader.start();
+      Thread reader = DaemonThreads.start("read", () -> runAll(waiting));
       try {
         reader.join(NEXT_THREAD_MILLIS);
       } catch (InterruptedException e) {

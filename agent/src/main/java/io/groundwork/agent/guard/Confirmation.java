@@ -65,17 +65,11 @@ public final class Confirmation {
     CommandResult commandResult =
         commands.run(
             LIMIT, List.of("systemctl", "show", "-p", "ActiveState", revertTimer.service()));
-    if (!commandResult.ok()) {
-      throw new IOException(
-          "systemctl show " + revertTimer.service() + ": " + commandResult.output().strip());
-    }
+    commandResult.orThrow("systemctl show " + revertTimer.service());
     return commandResult.output().contains("=inactive") ? State.WAITING : State.REVERTED;
   }
 
   private void run(String... argv) throws IOException {
-    CommandResult commandResult = commands.run(LIMIT, List.of(argv));
-    if (!commandResult.ok()) {
-      throw new IOException(String.join(" ", argv) + " failed: " + commandResult.output().strip());
-    }
+    commands.run(LIMIT, List.of(argv)).orThrow(String.join(" ", argv) + " failed");
   }
 }

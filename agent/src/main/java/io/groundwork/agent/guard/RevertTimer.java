@@ -1,6 +1,5 @@
 package io.groundwork.agent.guard;
 
-import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,13 +56,10 @@ public record RevertTimer(String name) {
   }
 
   private static void run(Node node, List<String> argv) throws IOException {
-    CommandResult commandResult = node.run(LIMIT, argv);
-    if (!commandResult.ok()) {
-      throw new IOException(
-          String.join(" ", argv)
-              + " failed, so the change was not made, because it could not be reverted: "
-              + commandResult.output().strip());
-    }
+    node.run(LIMIT, argv)
+        .orThrow(
+            String.join(" ", argv)
+                + " failed, so the change was not made, because it could not be reverted");
   }
 
   /** Creates the systemd units that revert a change. */

@@ -27,5 +27,13 @@ public interface CommandRunner {
     public boolean ok() {
       return exitCode == 0;
     }
+
+    /** Returns the output if the program has succeeded, and else throws it after these words. */
+    public String orThrow(String failure) throws IOException {
+      if (!ok()) {
+        throw new IOException(failure + ": " + output.strip());
+      }
+      return output;
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.agent.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
@@ -48,7 +47,7 @@ public record ConfigurationLine(String file, int number, String text) {
     }
     List<ConfigurationLine> lines = new ArrayList<>();
     try {
-      for (String text : new String(view.read(file, MOST), UTF_8).split("\n", -1)) {
+      for (String text : view.text(file, MOST).split("\n", -1)) {
         lines.add(new ConfigurationLine(file, lines.size() + 1, text.strip()));
       }
     } catch (NoSuchFileException e) {

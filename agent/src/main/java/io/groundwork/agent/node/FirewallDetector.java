@@ -99,19 +99,11 @@ final class FirewallDetector {
     String line = "DefaultZone=";
     return !Files.exists(conf)
         ? "public"
-        : Files.readAllLines(conf).stream()
-            .filter(l -> l.startsWith(line))
-            .map(l -> l.substring(line.length()).strip())
-            .findFirst()
-            .orElse("public");
+        : TextLines.value(Files.readString(conf), line).orElse("public");
   }
 
   private static String requireSuccess(CommandResult commandResult) throws IOException {
-    if (!commandResult.ok()) {
-      throw new IOException(
-          "firewall-cmd --list-all-zones failed: " + commandResult.output().strip());
-    }
-    return commandResult.output();
+    return commandResult.orThrow("firewall-cmd --list-all-zones failed");
   }
 
   private static FirewallState foreign(String kind, String blocks) {

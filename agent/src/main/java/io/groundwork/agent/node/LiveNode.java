@@ -128,10 +128,8 @@ public final class LiveNode extends LiveView implements Node {
             .toList();
     // stat fails for a file without a label.
     if (shown.ok() && types.size() == 2 && !types.get(0).equals("unlabeled_t")) {
-      CommandResult changed = run(LABEL_LIMIT, List.of("chcon", "-t", types.get(0), file));
-      if (!changed.ok()) {
-        throw new IOException(name + " cannot keep its SELinux label: " + changed.output().strip());
-      }
+      run(LABEL_LIMIT, List.of("chcon", "-t", types.get(0), file))
+          .orThrow(name + " cannot keep its SELinux label");
     }
   }
 

@@ -8,7 +8,6 @@ import io.groundwork.agent.node.NodeView.RemovalPreview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -116,8 +115,7 @@ public class LiveView extends LiveFiles {
   @Override
   public @Nullable String sysctl(String key) throws IOException {
     try {
-      byte[] bytes = read(SysctlKey.path(key), 4096);
-      return SysctlKey.normal(new String(bytes, StandardCharsets.UTF_8));
+      return SysctlKey.normal(text(SysctlKey.path(key), 4096));
     } catch (NoSuchFileException e) {
       return null;
     }

@@ -39,6 +39,12 @@ public interface Node extends NodeView, CommandRunner, ProcessSignals {
   /** Deletes a file or link, but no directory. */
   void delete(String path) throws IOException;
 
+  default void deleteIfPresent(String path) throws IOException {
+    if (stat(path) != null) {
+      delete(path);
+    }
+  }
+
   /**
    * Renames a file, link or directory atomically and durably.
    *

@@ -3,6 +3,7 @@ package io.groundwork.agent.node;
 import io.groundwork.agent.node.BlockDevices.BlockDevice;
 import io.groundwork.agent.query.QueryTarget;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,31 @@ public interface NodeView extends QueryTarget {
 
   /** Returns the first bytes of a file, up to the limit. */
   byte[] read(String path, int limit) throws IOException;
+
+  /** Returns the beginning of a file as UTF-8, up to the limit in bytes. */
+  default String text(String path, int limit) throws IOException {
+    return new String(read(path, limit), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the text of a file, or an empty one if nothing is at the path. */
+  default String textIfPresent(String path, int limit) throws IOException {
+    return stat(path) == null ? "" : text(path, limit);
+  }
+
+  /** Returns the text of a regular file, or an empty one for anything else, also for a link. */
+  default String textIfFile(String path, int limit) throws IOException {
+    return isFile(path) ? text(path, limit) : "";
+  }
+
+  default boolean isFile(String path) throws IOException {
+    PathStatus status = stat(path);
+    return status != null && status.isFile();
+  }
+
+  default boolean isDirectory(String path) throws IOException {
+    PathStatus status = stat(path);
+    return status != null && status.isDirectory();
+  }
 
   /** Returns the bytes of a file from a position on, up to the limit. */
   byte[] readAt(String path, long position, int limit) throws IOException;

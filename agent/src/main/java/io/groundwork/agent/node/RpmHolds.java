@@ -46,9 +46,8 @@ public final class RpmHolds {
     for (String file :
         node.stat(REPOSITORIES) == null ? List.<String>of() : node.list(REPOSITORIES)) {
       String path = REPOSITORIES + "/" + file;
-      NodeView.PathStatus seen = node.stat(path);
-      if (file.endsWith(".repo") && seen != null && seen.isFile()) {
-        String text = new String(node.read(path, MOST), StandardCharsets.UTF_8);
+      if (file.endsWith(".repo")) {
+        String text = node.textIfFile(path, MOST);
         SECTION
             .matcher(text)
             .results()

@@ -44,11 +44,6 @@ public final class SystemCommands implements CommandRunner {
     }
   }
 
-  /** Returns whether the node has a program with this name. */
-  public static boolean has(String program) {
-    return locate(program) != null;
-  }
-
   /** Starts a program for a caller that reads its output as it comes, and ends it. */
   public static Process start(List<String> argv) throws IOException {
     TextEncoding.current().requireIntact(argv);

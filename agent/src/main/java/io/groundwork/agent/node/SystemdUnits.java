@@ -31,9 +31,7 @@ final class SystemdUnits {
     }
     FutureTask<Map<String, UnitState>> task = new FutureTask<>(() -> query(units));
     asked = task;
-    Thread thread = new Thread(task, "units");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("units", task);
   }
 
   synchronized UnitState state(String name) throws IOException {

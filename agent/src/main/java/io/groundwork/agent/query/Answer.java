@@ -297,11 +297,6 @@ public sealed interface Answer
       return bytes.stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
-    /** Returns the bytes that all added replicas still must copy. */
-    public long remainingBytes() {
-      return adding.stream().mapToLong(this::remainingBytes).sum();
-    }
-
     /**
      * Returns the bytes that the replica of a broker still must copy; 0 if it is in sync or does
      * not exist.

@@ -20,10 +20,6 @@ public record ProcessHealth(
     boolean startsAtBoot,
     List<String> changed)
     implements Answer {
-  /** Describes a process that is as it was installed. */
-  public ProcessHealth(@Nullable Use files, @Nullable Use maps, @Nullable Crash crash) {
-    this(files, maps, crash, true, List.of());
-  }
 
   /** Asks systemd, the kernel and, only after a crash, the journal. */
   public record Query(String unit, int timeoutMillis)

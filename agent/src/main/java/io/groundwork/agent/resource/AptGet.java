@@ -3,13 +3,13 @@ package io.groundwork.agent.resource;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -89,7 +89,7 @@ final class AptGet {
       throws IOException {
     CommandResult commandResult = node.run(limit, argv);
     for (int i = 1; i < TRIES && isLocked(commandResult); i++) {
-      pause();
+      Polling.pause(PAUSE_MILLIS, "interrupted while another process held apt's lock");
       commandResult = node.run(limit, argv);
     }
     return commandResult;
@@ -99,15 +99,6 @@ final class AptGet {
     return !commandResult.ok()
         && (commandResult.output().contains("Could not get lock")
             || commandResult.output().contains("is locked by another process"));
-  }
-
-  private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while another process held apt's lock", e);
-    }
   }
 
   static void check(CommandResult commandResult, String what) throws IOException {

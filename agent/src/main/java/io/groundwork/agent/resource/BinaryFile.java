@@ -81,8 +81,7 @@ public record BinaryFile(String path, String content, String group, String mode)
 
     @Override
     public Drift observe(NodeView node) throws IOException {
-      PathStatus seen = node.stat(path);
-      return seen != null && seen.isFile() ? Drift.of("present", "file", "") : Drift.NONE;
+      return node.isFile(path) ? Drift.of("present", "file", "") : Drift.NONE;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.resource.takeover.DataEntries;
@@ -64,7 +63,7 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
 
   private Entries entries(NodeView node) throws IOException {
     Entries entries = new Entries(new ArrayList<>(), new ArrayList<>());
-    if (isDirectory(node, path)) {
+    if (node.isDirectory(path)) {
       for (String name : node.list(path)) {
         if (!name.equals("lost+found")) {
           (isOwn(node, name) ? entries.own() : entries.others()).add(name);
@@ -76,7 +75,7 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
 
   private boolean isOwn(NodeView node, String name) throws IOException {
     String entry = path + "/" + name;
-    if (!isDirectory(node, entry)) {
+    if (!node.isDirectory(entry)) {
       return content.has(name);
     }
     boolean isVersion = content == Content.ZOOKEEPER_DATA && name.equals(DataEntries.VERSION);
@@ -91,11 +90,6 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
       }
     }
     return true;
-  }
-
-  private static boolean isDirectory(NodeView node, String path) throws IOException {
-    PathStatus seen = node.stat(path);
-    return seen != null && seen.isDirectory();
   }
 
   /** Returns the first few names, and the number of the others. */

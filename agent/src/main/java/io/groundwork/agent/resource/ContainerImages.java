@@ -99,9 +99,7 @@ public record ContainerImages(String name, String algorithm, String digest, long
     }
     CommandResult result =
         node.run(LIMIT, List.of("ctr", "--namespace=k8s.io", "images", "import", file));
-    if (!result.ok()) {
-      throw new IOException(name + " cannot be imported: " + result.output().strip());
-    }
+    result.orThrow(name + " cannot be imported");
     RecordStore.write(node, record(), String.join("\n", names) + "\n");
   }
 }

@@ -158,9 +158,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
   }
 
   static String fstab(NodeView node) throws IOException {
-    return node.stat(FSTAB) == null
-        ? ""
-        : new String(node.read(FSTAB, MOST), StandardCharsets.UTF_8);
+    return node.textIfPresent(FSTAB, MOST);
   }
 
   /** Restores SELinux labels according to the policy of the node. */

@@ -91,9 +91,7 @@ public record DiskReserve(List<String> directories, String user) implements Reso
                 "of=" + file.path(),
                 "bs=4096",
                 "count=" + file.bytes() / 4096);
-        if (!result.ok()) {
-          throw new IOException(file.path() + " cannot be written: " + result.output().strip());
-        }
+        result.orThrow(file.path() + " cannot be written");
       }
     }
   }

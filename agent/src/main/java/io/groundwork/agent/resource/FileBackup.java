@@ -7,7 +7,6 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.SavedState;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -66,7 +65,7 @@ public record FileBackup(String path, String mark) implements Resource {
     if (seen == null || !seen.isFile() || node.stat(path + ENDING) != null) {
       return Drift.NONE;
     }
-    String text = new String(node.read(path, MOST), StandardCharsets.UTF_8);
+    String text = node.text(path, MOST);
     return text.contains(mark) ? Drift.NONE : Drift.described("present", "", COPY + "%s", path);
   }
 

@@ -89,9 +89,7 @@ public record HandBack(String unit, Map<String, String> accepted) implements Res
     boolean isInstalled = Systemctl.isGroundworks(node, unit);
     if (isInstalled) {
       String link = FormerStarters.UNITS + "/multi-user.target.wants/" + unit;
-      if (node.stat(link) != null) {
-        node.delete(link);
-      }
+      node.deleteIfPresent(link);
       Systemctl.stopAlone(node, unit);
     }
     FormerProcess process = new FormerMemberSearch(node).process(record);

@@ -7,10 +7,10 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The certificate that a running Kafka process shows, and the authorities that it accepts. If the
@@ -109,7 +109,7 @@ public record KafkaCertificate(
                 + LIMIT.toSeconds()
                 + " s");
       }
-      pause();
+      Polling.pause(PAUSE_MILLIS, "the run was stopped");
     }
   }
 
@@ -120,14 +120,5 @@ public record KafkaCertificate(
       }
     }
     return true;
-  }
-
-  private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("the run was stopped", e);
-    }
   }
 }

@@ -2,11 +2,9 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.TreeRemoval;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -70,8 +68,7 @@ public record KafkaControllerRetired(String unit, String directory, List<String>
 
   /** A mount point cannot be renamed, and a link would take the place with it: their content is. */
   private void setAside(Node node) throws IOException {
-    PathStatus status = node.stat(directory);
-    if (status != null && status.isDirectory() && !isMountPoint(node)) {
+    if (node.isDirectory(directory) && !isMountPoint(node)) {
       TreeRemoval.moveAside(node, directory, unusedName(node, directory));
       return;
     }
@@ -84,10 +81,7 @@ public record KafkaControllerRetired(String unit, String directory, List<String>
   }
 
   private boolean isMountPoint(NodeView node) throws IOException {
-    String mounts = "/proc/self/mounts";
-    return node.stat(mounts) != null
-        && new String(node.read(mounts, 1 << 22), StandardCharsets.UTF_8)
-            .contains(" " + directory + " ");
+    return node.textIfPresent("/proc/self/mounts", 1 << 22).contains(" " + directory + " ");
   }
 
   private static String unusedName(NodeView node, String path) throws IOException {

@@ -1,11 +1,10 @@
 package io.groundwork.agent.resource;
 
-import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.TextLines;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,11 +72,7 @@ public record KafkaStorage(
     if (node.stat(directory + FILE) == null) {
       return "";
     }
-    return new String(node.read(directory + FILE, MOST), StandardCharsets.UTF_8)
-        .lines()
-        .filter(line -> line.startsWith(CLUSTER))
-        .map(line -> line.substring(CLUSTER.length()).strip())
-        .findFirst()
+    return TextLines.value(node.text(directory + FILE, MOST), CLUSTER)
         .orElseThrow(() -> new IOException(directory + FILE + " has no cluster.id"));
   }
 
@@ -91,9 +86,6 @@ public record KafkaStorage(
     argv.addAll(List.of("-cp", libraries, "kafka.tools.StorageTool", "format"));
     argv.addAll(List.of("--ignore-formatted", "--cluster-id", clusterId, "--config", config));
     argv.addAll(options);
-    CommandResult result = node.run(LIMIT, argv);
-    if (!result.ok()) {
-      throw new IOException("Kafka's storage tool failed: " + result.output().strip());
-    }
+    node.run(LIMIT, argv).orThrow("Kafka's storage tool failed");
   }
 }

@@ -7,7 +7,6 @@ import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The vote of a Kafka controller. A controller that is added to a running cluster, or whose disk
@@ -48,7 +47,7 @@ public record KafkaVoter(
   @Override
   public Drift observe(NodeView node) throws IOException {
     String present = directoryId(node);
-    String recorded = text(node, record).strip();
+    String recorded = node.textIfPresent(record, MOST).strip();
     if (present.isEmpty()) {
       return Drift.of(new Difference("directory id", recorded, "of its disk").comparedBy(recorded));
     }
@@ -57,16 +56,12 @@ public record KafkaVoter(
 
   /** Returns the id of the data directory; empty while it is not formatted. */
   private String directoryId(NodeView node) throws IOException {
-    return text(node, directory + "/meta.properties")
+    return node.textIfPresent(directory + "/meta.properties", MOST)
         .lines()
         .filter(line -> line.startsWith(KEY))
         .map(line -> line.substring(KEY.length()).strip())
         .findFirst()
         .orElse("");
-  }
-
-  private static String text(NodeView node, String path) throws IOException {
-    return node.stat(path) == null ? "" : new String(node.read(path, MOST), StandardCharsets.UTF_8);
   }
 
   @Override

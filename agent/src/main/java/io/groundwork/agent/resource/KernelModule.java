@@ -50,14 +50,14 @@ public record KernelModule(String name, boolean wasAbsent) implements Resource {
     }
     return new Drift.Collector()
         .compare("live", live ? "loaded" : NOT_LOADED, "loaded")
-        .compare("file", stored(node), text())
+        .compare("file", node.textIfFile(file(), Difference.MOST_TEXT), text())
         .drift();
   }
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     boolean live = isLive(node);
-    if (stored(node).isEmpty() && (!live || isLoadable(node))) {
+    if (node.textIfFile(file(), Difference.MOST_TEXT).isEmpty() && (!live || isLoadable(node))) {
       SavedState.saveIfAbsent(node, record(), live && !wasAbsent ? "loaded" : NOT_LOADED);
     }
     if (!live) {
@@ -98,7 +98,7 @@ public record KernelModule(String name, boolean wasAbsent) implements Resource {
     if (name.equals("br_netfilter")) {
       return node.stat("/proc/sys/net/bridge") != null;
     }
-    String kinds = new String(node.read("/proc/filesystems", MOST), StandardCharsets.UTF_8);
+    String kinds = node.text("/proc/filesystems", MOST);
     return kinds.lines().anyMatch(l -> l.substring(l.lastIndexOf('\t') + 1).strip().equals(name));
   }
 
@@ -122,13 +122,6 @@ public record KernelModule(String name, boolean wasAbsent) implements Resource {
   /** Returns the content of that file. */
   public String text() {
     return "# Written by Groundwork; changes here are overwritten.\n" + name + "\n";
-  }
-
-  private String stored(NodeView node) throws IOException {
-    PathStatus seen = node.stat(file());
-    return seen == null || !seen.isFile()
-        ? ""
-        : new String(node.read(file(), Difference.MOST_TEXT), StandardCharsets.UTF_8);
   }
 
   /**

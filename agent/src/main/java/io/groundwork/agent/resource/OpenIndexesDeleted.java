@@ -51,9 +51,7 @@ public record OpenIndexesDeleted(List<String> directories) implements Resource {
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     for (LogSegment segment : find(node)) {
-      if (node.stat(segment.file("index")) != null) {
-        node.delete(segment.file("index"));
-      }
+      node.deleteIfPresent(segment.file("index"));
       node.delete(segment.file("timeindex"));
     }
   }

@@ -113,9 +113,7 @@ public record Repository(
     String download = downloads() + "/download";
     ParentDirectories.make(node, download);
     // apt would continue the download of an interrupted run.
-    if (node.stat(download) != null) {
-      node.delete(download);
-    }
+    node.deleteIfPresent(download);
     download(node, download);
     byte[] text = node.read(download, LONGEST_KEY);
     node.delete(download);

@@ -240,7 +240,7 @@ final class Rpm implements PackageTool {
     if (seen != null && !seen.isFile()) {
       throw new IOException(ResourceErrors.describeConflict(node, path, seen, "a file"));
     }
-    String before = seen == null ? "" : new String(node.read(path, MOST), StandardCharsets.UTF_8);
+    String before = seen == null ? "" : node.text(path, MOST);
     node.write(
         path,
         change.apply(before).getBytes(StandardCharsets.UTF_8),

@@ -96,13 +96,13 @@ public record SeLinux(String mode, boolean kept) implements Resource {
   }
 
   private static String configured(NodeView node) throws IOException {
-    Matcher line = LINE.matcher(text(node));
+    Matcher line = LINE.matcher(node.textIfPresent(CONFIG, MOST));
     return line.find() ? line.group(1) : "";
   }
 
   private void configure(Node node) throws IOException {
     PathStatus seen = node.stat(CONFIG);
-    String before = text(node);
+    String before = node.textIfPresent(CONFIG, MOST);
     Matcher line = LINE.matcher(before);
     String wanted = "SELINUX=" + mode;
     String end = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
@@ -116,12 +116,6 @@ public record SeLinux(String mode, boolean kept) implements Resource {
         seen == null ? 0 : seen.uid(),
         seen == null ? 0 : seen.gid(),
         seen == null ? 0644 : seen.mode());
-  }
-
-  private static String text(NodeView node) throws IOException {
-    return node.stat(CONFIG) == null
-        ? ""
-        : new String(node.read(CONFIG, MOST), StandardCharsets.UTF_8);
   }
 
   /**

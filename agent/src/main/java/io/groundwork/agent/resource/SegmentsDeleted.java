@@ -45,9 +45,7 @@ public record SegmentsDeleted(String unit, ExpiredSegments expired) implements R
   /** In this order, an interruption leaves a partition that Kafka can load. */
   private static void delete(Node node, LogSegment segment, boolean isActive) throws IOException {
     for (String index : List.of("index", "timeindex", "txnindex")) {
-      if (node.stat(segment.file(index)) != null) {
-        node.delete(segment.file(index));
-      }
+      node.deleteIfPresent(segment.file(index));
     }
     if (isActive) {
       PathStatus log = Objects.requireNonNull(node.stat(segment.file("log")));

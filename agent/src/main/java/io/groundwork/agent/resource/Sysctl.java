@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.ResourceErrors;
@@ -43,7 +42,7 @@ public record Sysctl(String key, String value) implements Resource {
     if (live != null && !live.equals(normal()) && !node.canSetSysctl(key)) {
       throw new IOException(cannot("its value is " + live + ", and it is read-only"));
     }
-    return drift.compare("file", stored(node), text()).drift();
+    return drift.compare("file", node.textIfFile(file(), Difference.MOST_TEXT), text()).drift();
   }
 
   @Override
@@ -52,7 +51,7 @@ public record Sysctl(String key, String value) implements Resource {
     if (live == null) {
       throw new IOException(cannot("this kernel has no such setting, or its module is not loaded"));
     }
-    if (stored(node).isEmpty()) {
+    if (node.textIfFile(file(), Difference.MOST_TEXT).isEmpty()) {
       // Not saved if the file exists: its value, possibly set by an older version without a record,
       // is not the original one.
       SavedState.saveIfAbsent(node, record(), live);
@@ -101,13 +100,6 @@ public record Sysctl(String key, String value) implements Resource {
 
   String normal() {
     return String.join(" ", value.strip().split("\\s+"));
-  }
-
-  private String stored(NodeView node) throws IOException {
-    PathStatus seen = node.stat(file());
-    return seen == null || !seen.isFile()
-        ? ""
-        : new String(node.read(file(), Difference.MOST_TEXT), StandardCharsets.UTF_8);
   }
 
   /**

@@ -9,7 +9,6 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.system.AccountTools;
 import io.groundwork.agent.resource.takeover.DataOwner;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +140,7 @@ public record User(String name, String group, String home, List<String> data) im
     private boolean isOurs(NodeView node) throws IOException {
       String begins = name + ":";
       String ends = "::" + home + ":" + AccountTools.noLogin(node);
-      return new String(node.read(PASSWD, MOST), StandardCharsets.UTF_8)
+      return node.text(PASSWD, MOST)
           .lines()
           .filter(line -> line.startsWith(begins))
           .anyMatch(line -> line.endsWith(ends));

@@ -2,12 +2,10 @@ package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.ServerList;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,20 +58,13 @@ public record ZooKeeperMembership(String config, List<String> members, int port,
     // only names that ZooKeeper itself creates. They end with the version of the list; the initial
     // file has none.
     Pattern named = Pattern.compile(NAMED + "(" + Pattern.quote(config) + VERSION + ")");
-    for (String line : text(node, config).split("\n", -1)) {
+    for (String line : node.textIfFile(config, MOST).split("\n", -1)) {
       Matcher current = named.matcher(line);
       if (current.matches()) {
-        return ServerList.of(text(node, current.group(1))).format();
+        return ServerList.of(node.textIfFile(current.group(1), MOST)).format();
       }
     }
     return "";
-  }
-
-  private static String text(NodeView node, String path) throws IOException {
-    PathStatus seen = node.stat(path);
-    return seen == null || !seen.isFile()
-        ? ""
-        : new String(node.read(path, MOST), StandardCharsets.UTF_8);
   }
 
   @Override

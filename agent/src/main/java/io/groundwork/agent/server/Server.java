@@ -3,6 +3,7 @@ package io.groundwork.agent.server;
 import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.handler.QueryHandler;
 import io.groundwork.agent.server.RequestHandler.ReplySink;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -40,9 +40,9 @@ public final class Server {
   private final RequestHandler requestHandler;
   private final Watchdog watchdog;
   private final ExecutorService readExecutor =
-      Executors.newCachedThreadPool(new DaemonThreadFactory("look"));
+      Executors.newCachedThreadPool(new DaemonThreads("look"));
   private final ExecutorService applyExecutor =
-      Executors.newCachedThreadPool(new DaemonThreadFactory("settle"));
+      Executors.newCachedThreadPool(new DaemonThreads("settle"));
 
   public Server(
       FrameReader<Request> reader,
@@ -209,22 +209,6 @@ public final class Server {
     long pid = ProcessHandle.current().pid();
     StoredFormat records = StoredFormat.of(agentDirectory.path());
     writer.send(0, new Reply.Hello(protocol, digest, pid, agentDirectory.hasProbe(), records));
-  }
-
-  /** Creates daemon threads, which do not keep the agent alive. */
-  private static final class DaemonThreadFactory implements ThreadFactory {
-    private final String name;
-
-    DaemonThreadFactory(String name) {
-      this.name = name;
-    }
-
-    @Override
-    public Thread newThread(Runnable work) {
-      Thread thread = new Thread(work, name);
-      thread.setDaemon(true);
-      return thread;
-    }
   }
 
   /**

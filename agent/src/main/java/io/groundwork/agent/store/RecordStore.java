@@ -33,9 +33,7 @@ public final class RecordStore {
 
   /** Returns the text of a record; empty if the node has none. */
   public static Optional<String> read(NodeView node, String path) throws IOException {
-    return node.stat(path) == null
-        ? Optional.empty()
-        : Optional.of(new String(node.read(path, MAX_BYTES), StandardCharsets.UTF_8));
+    return node.stat(path) == null ? Optional.empty() : Optional.of(node.text(path, MAX_BYTES));
   }
 
   /** Reads and parses a record; empty if the node has none. */

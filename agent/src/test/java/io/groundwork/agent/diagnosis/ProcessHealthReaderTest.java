@@ -78,7 +78,11 @@ class ProcessHealthReaderTest {
     assertThat(read("NRestarts=0"))
         .isEqualTo(
             new ProcessHealth(
-                new ProcessHealth.Use(1, 400), new ProcessHealth.Use(2, 65530), null));
+                new ProcessHealth.Use(1, 400),
+                new ProcessHealth.Use(2, 65530),
+                null,
+                true,
+                List.of()));
   }
 
   @Test

@@ -67,7 +67,7 @@ class QueryResultTest {
     return Stream.of(
         new Answer.Numeric(-1),
         new PortResults(List.of(PortResults.Result.ANSWERED)),
-        new ProcessHealth(null, null, null),
+        new ProcessHealth(null, null, null, true, List.of()),
         new DamagedFiles(
             List.of(
                 new DamagedFiles.DamagedFile(
@@ -76,7 +76,8 @@ class QueryResultTest {
                     List.of(new DamagedFiles.Part("/a", "b", DamagedFiles.Content.REPLICA)),
                     new DamagedFiles.Fallback.TopicId("c"))),
             List.of("d-0")),
-        new ProcessHealth(new ProcessHealth.Use(1, 2), null, new ProcessHealth.Crash(3, 4, "")),
+        new ProcessHealth(
+            new ProcessHealth.Use(1, 2), null, new ProcessHealth.Crash(3, 4, ""), true, List.of()),
         new HostAnswer.Listings(Map.of("/a", List.of("b"), "/c", List.of())),
         new HostAnswer.Classes(Map.of("a.B", List.of("/b.jar")), null),
         new HostAnswer.Plugins("", List.of("a.B"), null),

@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource;
 
+import java.lang.reflect.InvocationHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.engine.DriftDetector;
@@ -151,7 +152,8 @@ public abstract class TakeoverFixture {
                 Node.class.getClassLoader(),
                 new Class<?>[] {Node.class},
                 (proxy, method, arguments) -> {
-                  if (writing.contains(method.getName()) && left[0]-- <= 0) {
+                  if (method.isDefault()) { return InvocationHandler.invokeDefault(proxy, method, arguments); }
+if (writing.contains(method.getName()) && left[0]-- <= 0) {
                     throw new Killed();
                   }
                   if (method.getName().equals("rename")

@@ -1,5 +1,6 @@
 package io.groundwork.probe.client;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,9 +38,7 @@ public final class KafkaAdmins {
   }
 
   private static void inBackground(Runnable closing) {
-    Thread thread = new Thread(closing, "close admin client");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("close admin client", closing);
   }
 
   /** Returns the client for a cluster's brokers, given as host:port, separated by commas. */

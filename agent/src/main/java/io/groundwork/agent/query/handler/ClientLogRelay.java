@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,9 +39,7 @@ public final class ClientLogRelay {
                 "-Dslf4j.provider=io.groundwork.probe.ClientLog",
                 "-Dslf4j.internal.verbosity=WARN"));
     Process process = probe.start();
-    Thread thread = new Thread(() -> relay(process, receiver), "client log");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("client log", () -> relay(process, receiver));
     return process;
   }
 

@@ -5,7 +5,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /** Reads the configuration file of a service. */
 final class ConfigurationTextReader {
@@ -16,7 +15,7 @@ final class ConfigurationTextReader {
 
   static Answer answer(NodeQuery.ConfigurationText query, NodeView view) {
     try {
-      return new Answer.Text(new String(view.read(query.path(), MOST), StandardCharsets.UTF_8));
+      return new Answer.Text(view.text(query.path(), MOST));
     } catch (IOException e) {
       return new Answer.Failure(
           query.path() + " cannot be read: " + ResourceErrors.describe(e), true);

@@ -128,10 +128,7 @@ record FirewalldSources(Path root, CommandRunner commands) {
   private String ask(NodeQuery.AdmittedSources query, String option) throws IOException {
     CommandResult result =
         commands.run(Duration.ofMillis(query.timeoutMillis() / 2), List.of("firewall-cmd", option));
-    if (!result.ok()) {
-      throw new IOException("firewall-cmd " + option + " failed: " + result.output().strip());
-    }
-    return result.output();
+    return result.orThrow("firewall-cmd " + option + " failed");
   }
 
   private static Stream<String> groups(String pattern, String text) {

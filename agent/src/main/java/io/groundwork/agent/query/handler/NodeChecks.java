@@ -12,7 +12,6 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,8 +184,6 @@ final class NodeChecks {
   }
 
   private String text(String path) throws IOException {
-    return view.stat(path) == null
-        ? ""
-        : new String(view.read(path, 1 << 16), StandardCharsets.UTF_8).strip();
+    return view.textIfPresent(path, 1 << 16).strip();
   }
 }

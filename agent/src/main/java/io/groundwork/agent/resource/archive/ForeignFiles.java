@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
@@ -77,8 +76,7 @@ public final class ForeignFiles {
     if (record == null) {
       return files;
     }
-    List<String> lines =
-        new String(node.read(ArchiveRecord.file(path), MOST_RECORD), UTF_8).lines().toList();
+    List<String> lines = node.text(ArchiveRecord.file(path), MOST_RECORD).lines().toList();
     if (lines.contains(HEADER)) {
       Set<String> written = new HashSet<>(lines);
       return files.stream().filter(file -> !written.contains(line(file))).toList();

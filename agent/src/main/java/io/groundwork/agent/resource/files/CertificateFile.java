@@ -1,5 +1,6 @@
 package io.groundwork.agent.resource.files;
 
+import io.groundwork.agent.node.TextLines;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -56,7 +57,7 @@ public record CertificateFile(String name) {
     try {
       byte[] pem =
           isKubeconfig()
-              ? Base64.getDecoder().decode(embedded(content))
+              ? Base64.getDecoder().decode(TextLines.value(content, EMBEDDED).orElse(""))
               : content.getBytes(StandardCharsets.UTF_8);
       X509Certificate certificate =
           (X509Certificate)
@@ -66,14 +67,5 @@ public record CertificateFile(String name) {
     } catch (CertificateException | IllegalArgumentException e) {
       return Optional.empty(); // Someone else manages this credential.
     }
-  }
-
-  private static String embedded(String kubeconfig) {
-    return kubeconfig
-        .lines()
-        .filter(line -> line.startsWith(EMBEDDED))
-        .map(line -> line.substring(EMBEDDED.length()).strip())
-        .findFirst()
-        .orElse("");
   }
 }

@@ -73,8 +73,7 @@ public record DirectoryMove(String from, String to) {
   }
 
   static boolean hasData(NodeView node, String path) throws IOException {
-    PathStatus status = node.stat(path);
-    return status != null && status.isDirectory() && !node.list(path).isEmpty();
+    return node.isDirectory(path) && !node.list(path).isEmpty();
   }
 
   private String incoming() {

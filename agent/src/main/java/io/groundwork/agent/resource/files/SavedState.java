@@ -42,8 +42,6 @@ public final class SavedState {
 
   /** Deletes the saved state after it was restored. */
   public static void delete(Node node, String what) throws IOException {
-    if (node.stat(DIRECTORY + what) != null) {
-      node.delete(DIRECTORY + what);
-    }
+    node.deleteIfPresent(DIRECTORY + what);
   }
 }

@@ -2,7 +2,6 @@ package io.groundwork.agent.resource.kubernetes;
 
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -39,8 +38,7 @@ public record StaticPodManifest(String server, String text) {
     if (node.stat(path(server)) == null) {
       throw new IOException(path(server) + " is missing; put the file back");
     }
-    return new StaticPodManifest(
-        server, new String(node.read(path(server), LONGEST), StandardCharsets.UTF_8));
+    return new StaticPodManifest(server, node.text(path(server), LONGEST));
   }
 
   public static String path(String server) {

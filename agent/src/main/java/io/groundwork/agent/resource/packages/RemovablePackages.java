@@ -5,7 +5,6 @@ import io.groundwork.agent.node.NodeView.InstalledPackage;
 import io.groundwork.agent.node.NodeView.PackageState;
 import io.groundwork.agent.node.NodeView.RemovalPreview;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -63,7 +62,7 @@ public final class RemovablePackages {
 
   /** Returns whether NFS is mounted now, or may be mounted when a pod needs it. */
   private boolean mountsNfs() throws IOException {
-    String mounts = new String(node.read("/proc/self/mounts", MOST), StandardCharsets.UTF_8);
+    String mounts = node.text("/proc/self/mounts", MOST);
     return mounts.contains(" nfs ")
         || mounts.contains(" nfs4 ")
         || node.stat("/etc/kubernetes/kubelet.conf") != null;

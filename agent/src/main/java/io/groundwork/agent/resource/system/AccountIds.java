@@ -5,7 +5,6 @@ import io.groundwork.agent.node.MachineLayout;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,7 +90,7 @@ public record AccountIds(Node node, Table table) {
   private void move(String name, int from, int to) throws IOException {
     if (from == 0
         || to <= 0
-        || text(table.file).lines().noneMatch(line -> line.startsWith(name + ":"))) {
+        || node.text(table.file, MOST).lines().noneMatch(line -> line.startsWith(name + ":"))) {
       throw refusal(name, from, "it is no local account that can be changed");
     }
     Set<String> units = units(name, from);
@@ -115,8 +114,9 @@ public record AccountIds(Node node, Table table) {
     Set<String> units = new TreeSet<>();
     for (String pid : node.list("/proc")) {
       try {
-        if (pid.matches("[0-9]+") && hasId.matcher(text("/proc/" + pid + "/status")).find()) {
-          Matcher unit = STOPPABLE.matcher(text("/proc/" + pid + "/cgroup"));
+        if (pid.matches("[0-9]+")
+            && hasId.matcher(node.text("/proc/" + pid + "/status", MOST)).find()) {
+          Matcher unit = STOPPABLE.matcher(node.text("/proc/" + pid + "/cgroup", MOST));
           if (!unit.find()) {
             throw refusal(name, id, "its process " + pid + " is in no service that can be stopped");
           }
@@ -165,7 +165,7 @@ public record AccountIds(Node node, Table table) {
   private String find(int id, String... action) throws IOException {
     Set<String> searched = new TreeSet<>(Set.of("/"));
     List<String> tests = new ArrayList<>(List.of("-xdev", "-ignore_readdir_race"));
-    for (String line : text("/proc/self/mounts").lines().toList()) {
+    for (String line : node.text("/proc/self/mounts", MOST).lines().toList()) {
       String path = line.split(" ", -1)[1].replace("\\040", " ");
       if (MachineLayout.SYSTEM_MOUNTS.contains(path) || FURTHER_SYSTEM_MOUNTS.contains(path)) {
         searched.add(path);
@@ -180,20 +180,12 @@ public record AccountIds(Node node, Table table) {
             Stream.of(List.of("find"), searched, tests, List.of(action))
                 .flatMap(Collection::stream)
                 .toList());
-    if (!result.ok()) {
-      throw new IOException(
-          "cannot change the files of " + table.word + " " + id + ": " + result.output().strip());
-    }
-    return result.output();
+    return result.orThrow("cannot change the files of " + table.word + " " + id);
   }
 
   private IOException refusal(String name, int id, String why) {
     return new IOException(
         "%s must give up %s %d, but %s; change its %2$s by hand, and in your installer for the next hosts"
             .formatted(name, table.word, id, why));
-  }
-
-  private String text(String path) throws IOException {
-    return new String(node.read(path, MOST), StandardCharsets.UTF_8);
   }
 }

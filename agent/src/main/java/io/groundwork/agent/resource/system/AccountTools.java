@@ -6,7 +6,6 @@ import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the account tools of the shadow suite: useradd, groupadd, usermod and others. */
 public final class AccountTools {
@@ -23,30 +22,15 @@ public final class AccountTools {
   public static void run(Node node, List<String> argv) throws IOException {
     CommandResult commandResult = node.run(LIMIT, argv);
     for (int i = 1; i < TRIES && isLocked(commandResult); i++) {
-      pause();
+      Polling.pause(PAUSE_MILLIS, "interrupted while the account files were locked");
       commandResult = node.run(LIMIT, argv);
     }
-    if (!commandResult.ok()) {
-      throw new IOException(
-          String.join(" ", argv)
-              + " failed (exit "
-              + commandResult.exitCode()
-              + "): "
-              + commandResult.output().strip());
-    }
+    commandResult.orThrow(
+        String.join(" ", argv) + " failed (exit " + commandResult.exitCode() + ")");
   }
 
   private static boolean isLocked(CommandResult commandResult) {
     return !commandResult.ok() && commandResult.output().contains("cannot lock");
-  }
-
-  private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while the account files were locked", e);
-    }
   }
 
   /** Returns the shell that refuses logins; its path depends on the distribution. */

@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource.system;
 
-import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,9 +12,6 @@ public final class CheckedCommand {
   private CheckedCommand() {}
 
   public static void run(Node node, List<String> argv) throws IOException {
-    CommandResult commandResult = node.run(LIMIT, argv);
-    if (!commandResult.ok()) {
-      throw new IOException(String.join(" ", argv) + " failed: " + commandResult.output().strip());
-    }
+    node.run(LIMIT, argv).orThrow(String.join(" ", argv) + " failed");
   }
 }

@@ -22,13 +22,18 @@ public final class Polling {
       if (System.nanoTime() - start > limit.toNanos()) {
         return false;
       }
-      try {
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted while waiting", e);
-      }
+      pause(PAUSE_MILLIS, "interrupted while waiting");
     }
     return true;
+  }
+
+  /** Sleeps between two attempts, and fails with the message if the thread is interrupted. */
+  public static void pause(long millis, String interrupted) throws IOException {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(interrupted, e);
+    }
   }
 }

@@ -4,7 +4,6 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Difference;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,11 +71,7 @@ public final class SwapUnits {
   }
 
   private static void addDevices(NodeView node, String file, Set<String> units) throws IOException {
-    PathStatus seen = node.stat(file);
-    if (seen == null || !seen.isFile()) {
-      return;
-    }
-    String text = new String(node.read(file, Difference.MOST_TEXT), StandardCharsets.UTF_8);
+    String text = node.textIfFile(file, Difference.MOST_TEXT);
     Matcher devices = DEVICE.matcher(text);
     while (devices.find()) {
       units.add("dev-" + devices.group(1) + ".swap");
@@ -89,7 +84,6 @@ public final class SwapUnits {
   }
 
   private static List<String> names(NodeView node, String directory) throws IOException {
-    PathStatus seen = node.stat(directory);
-    return seen == null || !seen.isDirectory() ? List.of() : node.list(directory);
+    return node.isDirectory(directory) ? node.list(directory) : List.of();
   }
 }

@@ -2,7 +2,6 @@ package io.groundwork.agent.resource.system;
 
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -21,10 +20,8 @@ public final class Swaps {
 
   public static List<Swap> of(NodeView node) throws IOException {
     List<Swap> swaps = new ArrayList<>();
-    if (node.stat(PATH) == null) {
-      return swaps; // The kernel has no swap support.
-    }
-    String text = new String(node.read(PATH, MOST), StandardCharsets.UTF_8);
+    // A kernel without swap support lacks the file.
+    String text = node.textIfPresent(PATH, MOST);
     for (String line : text.lines().skip(1).toList()) {
       String[] words = line.strip().split("\\s+", -1);
       if (!words[0].isEmpty()) {

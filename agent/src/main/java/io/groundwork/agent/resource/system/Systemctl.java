@@ -3,9 +3,7 @@ package io.groundwork.agent.resource.system;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
-import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,18 +52,12 @@ public final class Systemctl {
   }
 
   private static void check(CommandResult commandResult, String what) throws IOException {
-    if (!commandResult.ok()) {
-      throw new IOException("systemctl " + what + " failed: " + commandResult.output().strip());
-    }
+    commandResult.orThrow("systemctl " + what + " failed");
   }
 
   /** Checks whether Groundwork has written the file of a unit. */
   public static boolean isGroundworks(NodeView node, String unit) throws IOException {
     String path = "/etc/systemd/system/" + unit;
-    PathStatus file = node.stat(path);
-    return file != null
-        && file.isFile()
-        && new String(node.read(path, 64), StandardCharsets.UTF_8)
-            .startsWith("# Written by Groundwork");
+    return node.textIfFile(path, 64).startsWith("# Written by Groundwork");
   }
 }

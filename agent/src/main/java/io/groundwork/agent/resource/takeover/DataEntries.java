@@ -165,10 +165,9 @@ public record DataEntries(List<String> own, List<String> ways, List<String> othe
 
   /** Returns the paths in a directory; none for a link or a file. */
   public static List<String> children(NodeView node, String path) throws IOException {
-    PathStatus status = node.stat(path);
-    return status == null || !status.isDirectory()
-        ? List.of()
-        : node.list(path).stream().map(name -> path + "/" + name).toList();
+    return node.isDirectory(path)
+        ? node.list(path).stream().map(name -> path + "/" + name).toList()
+        : List.of();
   }
 
   static String name(String path) {

@@ -194,9 +194,7 @@ public record FormerData(
       owner.restore(node, place.former());
       // zkServer.sh starts nothing while any process or thread has the number in this file.
       String pidFile = place.former() + "/zookeeper_server.pid";
-      if (node.stat(pidFile) != null) {
-        node.delete(pidFile);
-      }
+      node.deleteIfPresent(pidFile);
     }
     parents.restore(node);
   }
@@ -213,10 +211,7 @@ public record FormerData(
       CommandResult result =
           node.run(
               LIMIT, List.of("chown", "-R", "-P", "-h", from, newUid + ":" + newGid, "--", path));
-      if (!result.ok()) {
-        throw new IOException(
-            "the owner of " + path + " cannot be changed: " + result.output().strip());
-      }
+      result.orThrow("the owner of " + path + " cannot be changed");
       return;
     }
     DataEntries entries = entries(node, place);

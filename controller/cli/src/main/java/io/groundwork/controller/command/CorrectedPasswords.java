@@ -36,12 +36,9 @@ final class CorrectedPasswords {
   /** Adds a note to the plan for each such change. */
   static void report(ClusterPlan plan, EventSink events) {
     CorrectedPasswords passwords = new CorrectedPasswords(plan.planContext().inventory().secrets());
-    for (List<ClusterPlan.Item> items : plan.itemsByHost().values()) {
-      for (ClusterPlan.Item item : items) {
-        for (String text : passwords.changes(item.resource(), item.observation().drift())) {
-          events.add(
-              new Event.Note(item.hostPhase().host(), item.hostPhase().phase().component(), text));
-        }
+    for (ClusterPlan.Item item : plan.items().toList()) {
+      for (String text : passwords.changes(item.resource(), item.drift())) {
+        events.add(new Event.Note(item.host(), item.component(), text));
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.agent.resource.drift.Difference;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DiskRelief;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
@@ -24,10 +23,8 @@ record SpaceRelief(RunContext context, PlanContext hosts, List<Stage> stages) {
   /** Finds the work, and reports it. Changes nothing. */
   static SpaceRelief announce(RunContext context, PlanContext hosts) {
     List<Stage> stages = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      if (component instanceof DiskRelief disks) {
-        disks.relief(new StageControl(context), hosts).ifPresent(stages::add);
-      }
+    for (DiskRelief disks : context.components(DiskRelief.class)) {
+      disks.relief(new StageControl(context), hosts).ifPresent(stages::add);
     }
     stages.forEach(stage -> context.note(null, "", "first, " + stage.text()));
     return new SpaceRelief(context, hosts, stages);

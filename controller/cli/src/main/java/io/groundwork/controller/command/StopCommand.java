@@ -114,9 +114,8 @@ public final class StopCommand extends HostCommand {
   private static IntendedChange plan(RunContext context, PlanContext hosts) {
     ClusterPlan plan = new ClusterServices(context, hosts).planStop(hosts.facts().keySet());
     List<Host> selected =
-        hosts.inventory().hosts().values().stream()
-            .filter(host -> hosts.facts().containsKey(host.name()))
-            .filter(host -> context.scope().changeableHosts().contains(host.name()))
+        hosts.reached().stream()
+            .filter(host -> context.changeableHosts().contains(host.name()))
             .toList();
     return new Stop(plan, Outage.of(Outage.Kind.STOP, selected));
   }
@@ -130,8 +129,8 @@ public final class StopCommand extends HostCommand {
       Set<String> running = ClusterServices.running(plan, phase);
       Set<String> going = new TreeSet<>(running);
       going.retainAll(
-          context.scope().selectedComponents().contains(phase.component())
-              ? context.scope().changeableHosts()
+          context.selectedComponents().contains(phase.component())
+              ? context.changeableHosts()
               : Set.of());
       parts.add(new ComponentToStop(phase, running, going));
     }

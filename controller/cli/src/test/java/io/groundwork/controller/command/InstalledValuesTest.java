@@ -94,7 +94,8 @@ class InstalledValuesTest {
       case "remove --mirror" -> new RemoveMirrorOperation("prod", false, yes);
       case "rebuild" ->
           new RebuildOperation(
-              new RebuildOperation.RebuildOptions("node3", FakeHostKeys.NEW, Set.of(), false, yes),
+              new RebuildOperation.RebuildOptions(
+                  "node3", FakeHostKeys.NEW, Set.of(), Set.of(), false, yes),
               ReviewScenario.trustedKeys());
       default -> throw new IllegalArgumentException(command);
     };

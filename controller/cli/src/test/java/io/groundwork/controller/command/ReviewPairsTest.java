@@ -205,7 +205,15 @@ class ReviewPairsTest {
             Map.of());
     HostProgress progress =
         new HostProgress(HostProgress.State.INSTALLING, former, List.of(), null);
-    String text = new ReinstallRecord(1, Map.of(host + ".test", progress), null).file().content();
+    String text =
+        new ReinstallRecord(
+                2,
+                1,
+                Map.of(host + ".test", progress),
+                null,
+                new ReinstallRecord.Round(1, List.of(), false))
+            .file()
+            .content();
     hosts.run.nodes.values().forEach(node -> node.facts.file(ReinstallRecord.REQUEST, text));
   }
 

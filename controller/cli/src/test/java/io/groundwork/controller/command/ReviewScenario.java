@@ -245,7 +245,12 @@ final class ReviewScenario {
       case REBUILD ->
           new RebuildOperation(
               new RebuildOptions(
-                  "c", FakeHostKeys.NEW, deletesData ? Set.of("orders") : lost, dryRun, consent),
+                  "c",
+                  FakeHostKeys.NEW,
+                  deletesData ? Set.of("orders") : lost,
+                  Set.of(),
+                  dryRun,
+                  consent),
               trustedKeys());
       case RECOVER ->
           new RecoverOperation(

@@ -1,6 +1,7 @@
 package io.groundwork.controller.archive;
 
 import io.groundwork.agent.download.DownloadListener;
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.report.Event;
@@ -50,7 +51,7 @@ public final class InventoryArchives implements ArchiveSource {
    */
   public Map<String, ArchiveFile> resolve(List<ArchiveSpec> specs)
       throws UnusableArchivesException, InterruptedException {
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, InventoryArchives::thread);
+    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, new DaemonThreads("archives"));
     try {
       List<Callable<ArchiveFile>> work = new ArrayList<>();
       specs.forEach(s -> work.add(() -> resolve(s)));
@@ -67,13 +68,6 @@ public final class InventoryArchives implements ArchiveSource {
       throw new IOException("no archive with the digest " + digest);
     }
     return Files.newInputStream(file);
-  }
-
-  /** Creates a daemon thread, so that a blocked read does not keep the program running. */
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "archives");
-    thread.setDaemon(true);
-    return thread;
   }
 
   private ArchiveFile resolve(ArchiveSpec spec) throws InterruptedException {

@@ -3,7 +3,6 @@ package io.groundwork.controller.component;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -30,11 +29,6 @@ public interface DeferredCheck extends Gate {
   @Override
   default boolean isPrecondition() {
     return true;
-  }
-
-  @Override
-  default Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override

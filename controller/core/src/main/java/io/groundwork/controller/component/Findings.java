@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** Collects the results of preflight checks on all hosts. */
 public final class Findings {
@@ -25,6 +26,13 @@ public final class Findings {
    */
   public Findings(BiPredicate<String, String> fixedByInstall) {
     this.fixedByInstall = fixedByInstall;
+  }
+
+  /** Runs a check, and returns what it has found. */
+  public static Findings of(Consumer<Findings> check) {
+    Findings findings = new Findings();
+    check.accept(findings);
+    return findings;
   }
 
   boolean isFixedByInstall(String host, String check) {

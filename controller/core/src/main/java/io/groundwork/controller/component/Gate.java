@@ -56,7 +56,9 @@ public interface Gate {
   }
 
   /** Returns how long the gate may stay closed, without progress, before the run stops. */
-  Duration timeout();
+  default Duration timeout() {
+    return Duration.ofSeconds(90);
+  }
 
   /**
    * Returns whether the reason for being closed changes while the system makes progress. The

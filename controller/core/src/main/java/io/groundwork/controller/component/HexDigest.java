@@ -1,7 +1,7 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.resource.archive.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Computes digests as lower-case hex. */
@@ -15,10 +15,6 @@ public final class HexDigest {
 
   /** Returns a new digest, for content that is read piece by piece. */
   public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Digests.start("sha256");
   }
 }

@@ -213,6 +213,11 @@ public final class PlanContext {
     return inventory.with(component).stream().filter(h -> facts.containsKey(h.name())).toList();
   }
 
+  /** Returns the hosts with facts, in the order of the inventory. */
+  public List<Host> reached() {
+    return inventory.hosts().values().stream().filter(h -> facts.containsKey(h.name())).toList();
+  }
+
   /** Checks whether the host is a member that could not be reached. */
   public boolean isUnreachable(Host host) {
     return unreachable.contains(host.name());

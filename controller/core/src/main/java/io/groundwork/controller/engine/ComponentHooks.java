@@ -36,9 +36,7 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
                     host(name),
                     () -> context.sessionPool().session(name).gatherConditions(request),
                     findings));
-    hooks(
-            context.runInputs().components().values().stream()
-                .filter(each -> !host(name).has(each.schema().name())))
+    hooks(context.components().stream().filter(each -> !host(name).has(each.schema().name())))
         .forEach(each -> each.checkUnlistedReboot(planContext, host(name), findings));
   }
 
@@ -47,7 +45,7 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
     List<Gate> gates = new ArrayList<>();
     drains(name).forEach(drain -> gates.addAll(drain.gatesBefore()));
     // Also those that the inventory does not give the host: they may still run there.
-    hooks(context.runInputs().components().values().stream())
+    hooks(context.components().stream())
         .forEach(each -> gates.addAll(each.gatesBeforeReboot(planContext, host(name))));
     return gates;
   }
@@ -69,8 +67,7 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
   }
 
   public Stream<Component> components(String name) {
-    return context.runInputs().components().values().stream()
-        .filter(each -> host(name).has(each.schema().name()));
+    return context.components(host(name)).stream();
   }
 
   private static Stream<RebootHooks> hooks(Stream<Component> components) {

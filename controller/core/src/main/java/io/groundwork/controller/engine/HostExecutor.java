@@ -1,8 +1,10 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.controller.report.RunAbortedException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,13 +22,7 @@ import java.util.function.Supplier;
  * worked on at the same time is limited.
  */
 public final class HostExecutor implements AutoCloseable {
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "run");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("run"));
   private final Semaphore hosts;
 
   public HostExecutor(int forks) {
@@ -53,6 +50,11 @@ public final class HostExecutor implements AutoCloseable {
 
   public <T> CompletableFuture<T> start(Supplier<T> work) {
     return CompletableFuture.supplyAsync(work, threads);
+  }
+
+  /** Does the work for all items at the same time, and waits as {@link #awaitAll} does. */
+  public <I, T> List<T> map(Collection<I> items, Function<I, T> work) {
+    return awaitAll(items.stream().map(item -> start(() -> work.apply(item))).toList());
   }
 
   public CompletableFuture<Void> start(Runnable work) {

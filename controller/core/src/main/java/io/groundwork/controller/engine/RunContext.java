@@ -1,12 +1,18 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -111,6 +117,40 @@ public record RunContext(
 
   public Set<String> selectedComponents() {
     return scope.selectedComponents();
+  }
+
+  public Collection<Component> components() {
+    return runInputs.components().values();
+  }
+
+  /** Returns the components that the inventory gives a host, selected or not. */
+  public List<Component> components(Host host) {
+    return components().stream().filter(each -> host.has(each.schema().name())).toList();
+  }
+
+  public <T> List<T> components(Class<T> type) {
+    return components().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  public boolean isSelected(Component component) {
+    return selectedComponents().contains(component.schema().name());
+  }
+
+  /** Checks whether the run may change a host; null stands for the cluster as a whole. */
+  public boolean isInScope(@Nullable String host) {
+    return host == null || changeableHosts().contains(host);
+  }
+
+  /** Returns the reached hosts on which the run may change a component. */
+  public List<Host> selectedHosts(PlanContext hosts, Component component) {
+    return hosts.hostsWith(component.schema().name()).stream()
+        .filter(host -> isSelected(component) && isInScope(host.name()))
+        .toList();
+  }
+
+  /** Reads further facts of a connected host. */
+  public Facts gather(String host, List<? extends FactRequest<?>> requests) {
+    return sessionPool.session(host).gatherFacts(requests);
   }
 
   public void throwIfCancelled() {

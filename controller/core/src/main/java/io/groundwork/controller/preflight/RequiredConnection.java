@@ -29,10 +29,7 @@ public record RequiredConnection(String from, String to, PortEndpoint portEndpoi
   public static List<RequiredConnection> needed(
       PlanContext planContext, Collection<Component> components) {
     List<RequiredConnection> needed = new ArrayList<>();
-    for (Host to : planContext.inventory().hosts().values()) {
-      if (!planContext.facts().containsKey(to.name())) {
-        continue;
-      }
+    for (Host to : planContext.reached()) {
       for (Component component : components) {
         if (to.has(component.schema().name())) {
           component.requirements(planContext.inventory(), to).ports().stream()

@@ -115,17 +115,6 @@ public sealed interface Event
           null);
     }
 
-    /** Creates an event without a reason. */
-    public GateChecked(
-        @Nullable String host,
-        String component,
-        String gate,
-        String verdict,
-        String explanation,
-        long millis) {
-      this(host, component, gate, verdict, explanation, millis, null);
-    }
-
     public GateChecked withAdvice(@Nullable Advice other) {
       return new GateChecked(host, component, gate, verdict, proof, why, millis, reason, other);
     }

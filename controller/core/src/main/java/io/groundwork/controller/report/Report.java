@@ -18,10 +18,6 @@ public final class Report implements EventSink, AutoCloseable {
   private EventMasker eventMasker = new EventMasker(UnaryOperator.identity());
   private boolean over;
 
-  Report(List<EventView> views, int driftExit, long startedNanos) {
-    this(views, summary -> Optional.empty(), driftExit, startedNanos);
-  }
-
   /**
    * @param atEnd writes a file when everything is known but the summary, which is always the last
    *     event, and returns what is to be reported about it

@@ -1,5 +1,6 @@
 package io.groundwork.controller.report;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.controller.report.EventJson.JsonView;
 import io.groundwork.controller.report.Terminal.Style;
 import java.io.BufferedWriter;
@@ -239,13 +240,7 @@ public final class ReportFactory {
 
     LiveRefresh(ConsoleView view) {
       this.view = view;
-      this.clock =
-          Executors.newSingleThreadScheduledExecutor(
-              task -> {
-                Thread thread = new Thread(task, "console");
-                thread.setDaemon(true);
-                return thread;
-              });
+      this.clock = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("console"));
       var unused =
           clock.scheduleWithFixedDelay(
               view::tick, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package io.groundwork.controller.session;
 
 import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
@@ -10,7 +11,6 @@ import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.report.FailureKind;
-import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

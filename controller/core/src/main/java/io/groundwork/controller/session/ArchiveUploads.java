@@ -1,6 +1,7 @@
 package io.groundwork.controller.session;
 
 import io.groundwork.agent.download.HostDownload;
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.agent.wire.FlowCredit;
 import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException;
@@ -121,18 +122,5 @@ final class ArchiveUploads {
     } catch (IOException e) {
       throw new UncheckedIOException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  /** Starts daemon threads, which do not keep the program running. */
-  static final class DaemonThreads {
-
-    static Thread start(String name, Runnable work) {
-      Thread thread = new Thread(work, name);
-      thread.setDaemon(true);
-      thread.start();
-      return thread;
-    }
-
-    private DaemonThreads() {}
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -150,7 +151,7 @@ final class BastionTunnel extends DirectConnection implements SshLink {
     }
     ended = true;
     wakeWriter();
-    DaemonThread.start("ssh-tunnel-close", this::closeChannel);
+    DaemonThreads.start("ssh-tunnel-close", this::closeChannel);
   }
 
   private void closeChannel() {

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -20,7 +21,7 @@ final class ConnectionDeadline implements AutoCloseable {
             () -> {
               expired = true;
               // In a thread of its own: a cut that has to wait must not delay other deadlines.
-              DaemonThread.start("ssh-cut", cut);
+              DaemonThreads.start("ssh-cut", cut);
             },
             limit.toMillis(),
             TimeUnit.MILLISECONDS);
@@ -38,13 +39,7 @@ final class ConnectionDeadline implements AutoCloseable {
 
   private static ScheduledThreadPoolExecutor clock() {
     ScheduledThreadPoolExecutor clock =
-        new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-              Thread thread = new Thread(work, "ssh-deadlines");
-              thread.setDaemon(true);
-              return thread;
-            });
+        new ScheduledThreadPoolExecutor(1, new DaemonThreads("ssh-deadlines"));
     clock.setRemoveOnCancelPolicy(true);
     return clock;
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.resource.archive.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,8 +11,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -172,11 +171,8 @@ final class KnownHosts {
     /** Returns the fingerprint without the type. */
     String digest() {
       try {
-        byte[] digest =
-            MessageDigest.getInstance("SHA-256").digest(Base64.getDecoder().decode(blob));
+        byte[] digest = Digests.start("sha256").digest(Base64.getDecoder().decode(blob));
         return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
       } catch (IllegalArgumentException e) {
         return "(unreadable)";
       }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,7 +41,7 @@ final class ProxyCommandLink implements SshLink {
   public void open() throws IOException {
     Process started = new ProcessBuilder("/bin/sh", "-c", START, "sh", line).start();
     process = started;
-    DaemonThread.start("ssh-proxy-errors", () -> readErrors(started.getErrorStream()));
+    DaemonThreads.start("ssh-proxy-errors", () -> readErrors(started.getErrorStream()));
     if (ended) {
       cut();
     }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Secret;
 import java.io.IOException;
@@ -191,9 +192,7 @@ final class RootProcess implements AutoCloseable {
         throws IOException {
       PipedInputStream rest = new PipedInputStream(PIPE);
       PipedOutputStream pipe = new PipedOutputStream(rest);
-      Thread thread = new Thread(() -> copy(err, responder, pipe), "stderr-" + name);
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("stderr-" + name, () -> copy(err, responder, pipe));
       return rest;
     }
 

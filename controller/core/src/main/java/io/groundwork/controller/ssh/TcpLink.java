@@ -1,5 +1,6 @@
 package io.groundwork.controller.ssh;
 
+import io.groundwork.agent.node.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -60,18 +61,15 @@ final class TcpLink implements SshLink {
     // Resolves the name in a separate thread: a lookup with unreachable name servers takes long and
     // cannot be interrupted.
     CompletableFuture<InetAddress> found = new CompletableFuture<>();
-    Thread resolver =
-        new Thread(
-            () -> {
-              try {
-                found.complete(InetAddress.getByName(address));
-              } catch (UnknownHostException e) {
-                found.completeExceptionally(e);
-              }
-            },
-            "resolve-" + address);
-    resolver.setDaemon(true);
-    resolver.start();
+    DaemonThreads.start(
+        "resolve-" + address,
+        () -> {
+          try {
+            found.complete(InetAddress.getByName(address));
+          } catch (UnknownHostException e) {
+            found.completeExceptionally(e);
+          }
+        });
     try {
       return found.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

@@ -251,7 +251,8 @@ public class FakeSession implements Session {
       return new PortResults(test.targets().stream().map(ports).toList());
     }
     if (query instanceof ProcessHealth.Query asked) {
-      return processes.getOrDefault(asked.unit(), new ProcessHealth(null, null, null));
+      return processes.getOrDefault(
+          asked.unit(), new ProcessHealth(null, null, null, true, List.of()));
     }
     if (query instanceof DamagedFiles.Query asked) {
       return damage.apply(asked);

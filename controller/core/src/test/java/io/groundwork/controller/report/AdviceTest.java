@@ -33,7 +33,7 @@ class AdviceTest {
         List.of(
             Finding.error("node2", "data-gone", "", "", ADVICE),
             new Event.Failed("node2", "", "", ADVICE, 3),
-            new Event.GateChecked("node2", "kafka", "", "never", "", 0).withAdvice(ADVICE))) {
+            new Event.GateChecked("node2", "kafka", "", "never", "", 0, null).withAdvice(ADVICE))) {
       String line =
           new EventJson(Clock.systemUTC(), false)
               .line(new EventMasker(text -> text).maskEvent(event));

@@ -297,7 +297,7 @@ class EventJsonTest {
         new Event.TimeSpent(null, Kind.PREPARE, "", "", 0, 0),
         new Event.Finding(null, "clock", Level.PASS, "", "", "", false),
         new Event.ResourceDone("node1", "kafka", "", "", Outcome.SAME, List.of(), 0, null),
-        new Event.GateChecked(null, "kafka", "registered", "not-yet", "", 0),
+        new Event.GateChecked(null, "kafka", "registered", "not-yet", "", 0, null),
         new Event.Note(null, "", ""),
         new Event.Failed(null, "", "", "", 1),
         new ResultEvent.PastRun(null, "", Instant.EPOCH, "", "", "", "", null, null, 0, ""),

@@ -22,7 +22,7 @@ class ExitCodesTest {
   }
 
   private static Event gate(String verdict) {
-    return new Event.GateChecked(null, "kafka", "g", verdict, "", 1);
+    return new Event.GateChecked(null, "kafka", "g", verdict, "", 1, null);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.groundwork.controller.report.Terminal.Style;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,7 +93,8 @@ class HostileTextTest {
             new RunState(() -> 0),
             NO_WRAPPING,
             24);
-    try (Report report = new Report(List.of(view), 3, System.nanoTime())) {
+    try (Report report =
+        new Report(List.of(view), end -> Optional.empty(), 3, System.nanoTime())) {
       for (Class<?> type : EventTypes.all()) {
         if (!LOCAL.contains(type)) {
           report.add((Event) filler.fill(type));

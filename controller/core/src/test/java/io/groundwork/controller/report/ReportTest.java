@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReportTest {
@@ -24,7 +25,10 @@ class ReportTest {
 
   private Report json() {
     return new Report(
-        List.of(new JsonView(console.out, new EventJson(NOON, false))), 2, System.nanoTime());
+        List.of(new JsonView(console.out, new EventJson(NOON, false))),
+        summary -> Optional.empty(),
+        2,
+        System.nanoTime());
   }
 
   private static void addEvents(Report report) {
@@ -42,8 +46,8 @@ class ReportTest {
             null));
     report.add(
         new Event.GateChecked(
-            "node1", "zookeeper", "member serving", "pass", "follower of 3", 840));
-    report.add(new Event.GateChecked(null, "kafka", "one controller", "not-yet", "none", 5));
+            "node1", "zookeeper", "member serving", "pass", "follower of 3", 840, null));
+    report.add(new Event.GateChecked(null, "kafka", "one controller", "not-yet", "none", 5, null));
   }
 
   @Test
@@ -152,7 +156,8 @@ class ReportTest {
               " 1 min node1 · kafka: registered · broker 1 is unknown",
               " 1 min node2 · kafka: waiting for its turn to restart");
 
-      report.add(new Event.GateChecked("node1", "kafka", "registered", "pass", "id 1", 61_000));
+      report.add(
+          new Event.GateChecked("node1", "kafka", "registered", "pass", "id 1", 61_000, null));
       report.add(new Event.HostActivity("node2", "kafka: Start"));
       assertThat(console.liveLinesAfter(500)).containsExactly("       node2 · kafka: Start");
 

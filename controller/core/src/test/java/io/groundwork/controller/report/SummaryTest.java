@@ -165,8 +165,9 @@ class SummaryTest {
   @Test
   void aRefusedDryRunSaysWhy() {
     try (Report report = console.open(false, new PlanSummary(false))) {
-      report.add(new Event.GateChecked(null, "kafka", "in sync", "pass", "all", 1));
-      report.add(new Event.GateChecked(null, "kafka", "may go", "never", "orders needs it", 1));
+      report.add(new Event.GateChecked(null, "kafka", "in sync", "pass", "all", 1, null));
+      report.add(
+          new Event.GateChecked(null, "kafka", "may go", "never", "orders needs it", 1, null));
       report.finish(HostStates.of(3));
     }
     assertThat(console.out.toString())

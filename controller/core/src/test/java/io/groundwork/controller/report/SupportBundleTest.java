@@ -47,7 +47,7 @@ class SupportBundleTest {
 
   @Test
   void interruptedRunsAndInvalidArgumentsAreNotArchived() {
-    finish(new Event.GateChecked("node1", "kafka", "registered", "pass", "id 1", 1));
+    finish(new Event.GateChecked("node1", "kafka", "registered", "pass", "id 1", 1, null));
     finish(new Event.Failed(null, "interrupted", "", "", ExitCodes.INTERRUPTED));
     finish(new Event.Failed(null, "arguments", "", "", ExitCodes.BAD_INPUT));
     assertThat(archive()).doesNotExist();
@@ -84,7 +84,7 @@ class SupportBundleTest {
   }
 
   private static Event closedGate() {
-    return new Event.GateChecked("node1", "kafka", "registered", "not-yet", "no", 1);
+    return new Event.GateChecked("node1", "kafka", "registered", "not-yet", "no", 1, null);
   }
 
   private static Event supportFile(String name, String text) {

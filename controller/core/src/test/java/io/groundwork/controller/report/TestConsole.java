@@ -3,6 +3,7 @@ package io.groundwork.controller.report;
 import io.groundwork.controller.report.Terminal.Style;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 
 /** Captures the output of a report as a terminal or a file would receive it. */
 final class TestConsole {
@@ -24,7 +25,7 @@ final class TestConsole {
             new RunState(() -> now),
             columns,
             rows);
-    return new Report(List.of(view), 3, System.nanoTime());
+    return new Report(List.of(view), end -> Optional.empty(), 3, System.nanoTime());
   }
 
   /** Lets time pass, and returns what the terminal shows then below the permanent lines. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -12,7 +13,6 @@ import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
-import io.groundwork.controller.session.ArchiveUploads.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

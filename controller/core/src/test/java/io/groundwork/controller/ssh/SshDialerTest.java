@@ -3,6 +3,7 @@ package io.groundwork.controller.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.node.DaemonThreads;
 import io.groundwork.controller.ssh.SshConnection.SshOptions;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class SshDialerTest extends SshConnectorScenario {
   void aConnectionThatEndsBeforeTheBannerIsTriedAgain() throws Exception {
     AtomicInteger attempts = new AtomicInteger();
     try (ServerSocket dropping = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      DaemonThread.start("dropping", () -> drop(dropping, attempts));
+      DaemonThreads.start("dropping", () -> drop(dropping, attempts));
       Host host = host("connect_timeout: 120, port: " + dropping.getLocalPort());
 
       assertThatThrownBy(() -> login(host, Map.of()))

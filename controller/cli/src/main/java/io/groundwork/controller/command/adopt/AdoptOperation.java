@@ -74,11 +74,11 @@ public record AdoptOperation(
     InventoryDraft draft =
         new Adoption(context.sessionPool(), archives, files, findings)
             .describe(FormerHost.withOwnNames(hosts), isSharedAccepted);
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     files.write(draft.text(named.ssh(), sudo, files.cluster()));
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     findings.reportWarnings();
-    boolean isValid = validate(context.runInputs().components().values(), events);
+    boolean isValid = validate(context.components(), events);
     files
         .nextSteps(isValid, sudo)
         .forEach(line -> events.add(new Event.PlanDetail(null, "adopt", line)));

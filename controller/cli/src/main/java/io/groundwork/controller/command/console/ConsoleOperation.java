@@ -5,7 +5,6 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.report.console.ClusterPicture;
 import io.groundwork.controller.report.console.ConsolePage;
 import io.groundwork.controller.report.console.ConsolePage.PageSubject;
@@ -73,7 +72,7 @@ record ConsoleOperation(
       watch.look();
       watch.awaitAnswers();
       if (watch.history().latest() != null) {
-        pause();
+        context.runInputs().ticker().pause(pace.sample());
         watch.skipPauses();
         watch.look();
         watch.awaitAnswers();
@@ -84,15 +83,6 @@ record ConsoleOperation(
 
   private RunContext withLoginLimit() {
     return context.withConnector(new LoginLimit(context.runInputs().connector(), System::nanoTime));
-  }
-
-  private void pause() {
-    try {
-      context.runInputs().ticker().wait(pace.sample());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunAbortedException("the run was stopped");
-    }
   }
 
   private PageSubject subject() {

@@ -14,7 +14,6 @@ import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.SupportDiagnoses;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ResultEvent;
-import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.time.Duration;
@@ -118,18 +117,14 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
 
   private static List<Origin> origins(RunContext context, PlanContext hosts) {
     Set<Origin> origins = new LinkedHashSet<>();
-    for (Component component : context.runInputs().components().values()) {
-      String name = component.schema().name();
-      for (Host host : hosts.hostsWith(name)) {
-        if (context.selectedComponents().contains(name)
-            && context.changeableHosts().contains(host.name())) {
-          for (String unit : component.prerequisites(hosts, host).units()) {
-            String service = unit.replaceFirst("\\.service$", "");
-            String file = component instanceof MemberComponent ? LogFile.pathOf(service) : "";
-            origins.add(new Origin(host.name(), service, new LogPage.Journal(unit, file)));
-            if (!file.isEmpty()) {
-              origins.add(new Origin(host.name(), service, new LogPage.File(file)));
-            }
+    for (Component component : context.components()) {
+      for (Host host : context.selectedHosts(hosts, component)) {
+        for (String unit : component.prerequisites(hosts, host).units()) {
+          String service = unit.replaceFirst("\\.service$", "");
+          String file = component instanceof MemberComponent ? LogFile.pathOf(service) : "";
+          origins.add(new Origin(host.name(), service, new LogPage.Journal(unit, file)));
+          if (!file.isEmpty()) {
+            origins.add(new Origin(host.name(), service, new LogPage.File(file)));
           }
         }
       }
@@ -161,12 +156,7 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
   }
 
   private static void pause(RunContext context) {
-    try {
-      context.runInputs().ticker().wait(FOLLOW_PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunAbortedException("the run was stopped");
-    }
+    context.runInputs().ticker().pause(FOLLOW_PAUSE);
     context.throwIfCancelled();
   }
 }

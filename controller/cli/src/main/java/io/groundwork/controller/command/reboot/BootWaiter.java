@@ -44,7 +44,7 @@ public final class BootWaiter {
    * that does not answer gets some time.
    */
   Session open(Host host) {
-    if (!context.scope().changeableHosts().contains(host.name())) {
+    if (!context.changeableHosts().contains(host.name())) {
       return context.runInputs().connector().open(host);
     }
     Duration limit = timeout.compareTo(AT_START) < 0 ? timeout : AT_START;
@@ -138,7 +138,7 @@ public final class BootWaiter {
    *     whose connections often end without a login
    */
   public boolean pause(long start, Duration limit, @Nullable SessionException last) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     long passed = ticker.nanos() - start;
     if (passed >= limit.toNanos()) {
       return false;
@@ -147,13 +147,8 @@ public final class BootWaiter {
         last != null && (last.isRefusedLogin() || last instanceof HostKeyException);
     Duration shortest = isPenalized ? LONGEST_PAUSE : SHORTEST_PAUSE;
     long pause = Math.min(LONGEST_PAUSE.toNanos(), Math.max(shortest.toNanos(), passed / SHARE));
-    try {
-      ticker.wait(Duration.ofNanos(pause));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunAbortedException("the run was stopped");
-    }
-    context.cancellation().throwIfCancelled();
+    ticker.pause(Duration.ofNanos(pause));
+    context.throwIfCancelled();
     return true;
   }
 }

@@ -72,7 +72,7 @@ final class GroupReboot {
     Maintenance maintenance = new Maintenance(context, services, names(leaving));
     maintenance.awaitGates(others);
     for (RebootHost host : leaving) {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       boolean isUntouched = !host.isUnfinished();
       host.begin(hooks().dataDirectories(host.name()));
       maintenance.drain(host.name(), "not rebooted", isUntouched ? host::removeRecord : () -> {});

@@ -61,7 +61,7 @@ record MachineReboot(
   }
 
   private void runCommand(String command) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     Answer.Text remark =
         host.ask(
             new RebootQuery.StartCommand(host.record().attempt(), command, RebootHost.QUERY_MILLIS),
@@ -86,7 +86,7 @@ record MachineReboot(
 
   private void reboot() {
     services.disable(host.name());
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     host.advance(Stage.REBOOTING);
     String former = host.boot();
     host.note("rebooting");

@@ -114,7 +114,7 @@ public record Maintenance(RunContext context, ClusterServices services, Set<Stri
             .filter(Objects::nonNull)
             .collect(Collectors.toSet());
     boolean isDrained = hosts.stream().anyMatch(hooks()::isDrained);
-    return context.runInputs().components().values().stream()
+    return context.components().stream()
         .filter(
             component ->
                 own.contains(component)

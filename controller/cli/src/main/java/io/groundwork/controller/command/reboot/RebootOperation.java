@@ -55,7 +55,7 @@ public final class RebootOperation implements Operation {
       review.confirm(UserConsent.GIVEN);
     }
     if (!options.dryRun()) {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       HostExecutor.awaitAll(
           Stream.concat(round.hosts().stream(), doneElsewhere(context, round.services()).stream())
               .map(host -> context.executor().start(host::removeRecord))
@@ -68,7 +68,7 @@ public final class RebootOperation implements Operation {
     ClusterServices services = new ClusterServices(context, planContext);
     List<Host> selected =
         context.runInputs().inventory().hosts().values().stream()
-            .filter(host -> context.scope().changeableHosts().contains(host.name()))
+            .filter(host -> context.changeableHosts().contains(host.name()))
             .toList();
     List<RebootHost> hosts =
         onAll(context, selected, h -> RebootHost.read(context, h, options.digest()));
@@ -98,7 +98,7 @@ public final class RebootOperation implements Operation {
   private List<RebootHost> doneElsewhere(RunContext context, ClusterServices services) {
     List<Host> others =
         context.runInputs().inventory().hosts().values().stream()
-            .filter(host -> !context.scope().changeableHosts().contains(host.name()))
+            .filter(host -> !context.changeableHosts().contains(host.name()))
             .filter(host -> services.planContext().facts().containsKey(host.name()))
             .toList();
     List<RebootHost> hosts =
@@ -114,7 +114,7 @@ public final class RebootOperation implements Operation {
     PlanContext planContext =
         new Preflight(context.withConnector(waiter::open))
             .prepareWithAbsentMembers(options.dryRun() ? Access.VERIFY : Access.CHANGE);
-    Set<String> missing = new TreeSet<>(context.scope().changeableHosts());
+    Set<String> missing = new TreeSet<>(context.changeableHosts());
     missing.removeAll(planContext.facts().keySet());
     if (!missing.isEmpty()) {
       throw context.refuse(

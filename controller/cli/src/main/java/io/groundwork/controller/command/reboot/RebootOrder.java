@@ -44,7 +44,7 @@ public final class RebootOrder implements RestartGroup.Rules {
     ClusterServices present = services;
     List<String> waiting = List.copyOf(hosts);
     while (!waiting.isEmpty()) {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       waiting = new RebootOrder(context, present).of(waiting, isUnfinished);
       present = turn.take(present, waiting);
     }

@@ -38,11 +38,7 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
     ComponentHooks hooks = new ComponentHooks(context, services.planContext());
     String ownBoot = ownBoot();
     PlanContext planContext = services.planContext();
-    List<SshRoute> routes =
-        SshRoute.to(
-            planContext.inventory().hosts().values().stream()
-                .filter(host -> planContext.facts().containsKey(host.name()))
-                .toList());
+    List<SshRoute> routes = SshRoute.to(planContext.reached());
     for (RebootHost host : hosts) {
       if (host.boot().equals(ownBoot)) {
         new HostCheck(findings, host.name(), "own-machine")

@@ -74,10 +74,8 @@ final class CopyCleanup {
                         new PathState(path + MetaProperties.FILE),
                         new PathState(path + MY_ID)));
     this.disks =
-        context
-            .sessionPool()
-            .session(copy.host())
-            .gatherFacts(Stream.concat(directories, RECORDS.stream().map(FileLines::all)).toList());
+        context.gather(
+            copy.host(), Stream.concat(directories, RECORDS.stream().map(FileLines::all)).toList());
   }
 
   /**

@@ -39,10 +39,9 @@ record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway) implements
   /** Checks whether these components have services on the host, and all of them run. */
   boolean serves(Predicate<String> components) {
     List<ClusterPlan.Item> services =
-        plan.itemsByHost().values().stream()
-            .flatMap(List::stream)
+        plan.items()
             .filter(item -> item.resource() instanceof Service)
-            .filter(item -> components.test(item.hostPhase().phase().component()))
+            .filter(item -> components.test(item.component()))
             .toList();
     return !services.isEmpty()
         && services.stream()

@@ -166,7 +166,7 @@ final class RebuildHost {
     GateRunner gateRunner = new GateRunner(context, plan.phaseList());
     former.deregister(gateRunner);
     requireLossesAccepted(away, planContext);
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     away.forEach(
         each ->
             gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));

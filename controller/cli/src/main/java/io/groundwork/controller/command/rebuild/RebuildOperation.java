@@ -65,18 +65,7 @@ public final class RebuildOperation implements Operation {
       Set<String> acceptedLosses,
       Set<String> ignoredDisks,
       boolean dryRun,
-      UserConsent consent) {
-
-    /** Creates options that ignore no disk. */
-    public RebuildOptions(
-        String host,
-        @Nullable String fingerprint,
-        Set<String> acceptedLosses,
-        boolean dryRun,
-        UserConsent consent) {
-      this(host, fingerprint, acceptedLosses, Set.of(), dryRun, consent);
-    }
-  }
+      UserConsent consent) {}
 
   public RebuildOperation(RebuildOptions options, HostKeys keys) {
     this.options = options;

@@ -31,7 +31,7 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
   Optional<Event.Failed> refusal() {
     Inventory all = context.runInputs().inventory();
     InstalledCluster installed = InstalledCluster.of(PlanContext.ofReached(all, rest.facts()));
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       String name = component.schema().name();
       if (!(component instanceof MemberComponent member) || !member.isQuorum() || !host.has(name)) {
         continue;

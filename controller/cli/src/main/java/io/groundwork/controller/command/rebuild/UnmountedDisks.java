@@ -53,11 +53,7 @@ final class UnmountedDisks {
     if (absent.isEmpty()) {
       return List.of();
     }
-    Facts facts =
-        context
-            .sessionPool()
-            .session(host.name())
-            .gatherFacts(List.of(new FactRequest.DiskContents()));
+    Facts facts = context.gather(host.name(), List.of(new FactRequest.DiskContents()));
     List<DiskContent> unmounted =
         facts.diskContents().stream()
             .filter(DiskContent::mayHideData)

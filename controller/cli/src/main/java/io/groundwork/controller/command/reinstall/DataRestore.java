@@ -73,11 +73,9 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
     PlanContext mounted = new Preflight(context).refreshFacts(hosts);
     Facts facts = mounted.facts(host);
     Facts kept =
-        context
-            .sessionPool()
-            .session(host.name())
-            .gatherFacts(
-                former.keptData().keySet().stream().map(FactRequest.DataState::new).toList());
+        context.gather(
+            host.name(),
+            former.keptData().keySet().stream().map(FactRequest.DataState::new).toList());
     former
         .keptData()
         .forEach(
@@ -166,11 +164,7 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
   }
 
   private List<DiskContent> disks() {
-    return context
-        .sessionPool()
-        .session(host.name())
-        .gatherFacts(List.of(new FactRequest.DiskContents()))
-        .diskContents();
+    return context.gather(host.name(), List.of(new FactRequest.DiskContents())).diskContents();
   }
 
   private void requireOwnFiles(Facts facts) {

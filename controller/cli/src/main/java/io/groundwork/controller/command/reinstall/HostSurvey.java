@@ -12,6 +12,7 @@ import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
@@ -195,16 +196,12 @@ record HostSurvey(Host host, Facts facts, List<Declared> declared, MachineLayout
       }
     }
     Map<String, Integer> ids = new TreeMap<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (name, component) -> {
-              if (host.has(name) && component instanceof ClusteredComponent member) {
-                Optional.ofNullable(member.memberId(hosts, host))
-                    .ifPresent(id -> ids.put(name, id));
-              }
-            });
+    for (Component component : context.components()) {
+      String name = component.schema().name();
+      if (host.has(name) && component instanceof ClusteredComponent member) {
+        Optional.ofNullable(member.memberId(hosts, host)).ifPresent(id -> ids.put(name, id));
+      }
+    }
     return new FormerSystem(
         context.runInputs().runInfo().id(),
         facts.machineId(),

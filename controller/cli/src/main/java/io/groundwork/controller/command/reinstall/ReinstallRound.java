@@ -95,8 +95,7 @@ record ReinstallRound(
     for (HostSurvey survey : surveys) {
       Host host = survey.host();
       List<RequiredPort> ports =
-          context.runInputs().components().values().stream()
-              .filter(each -> host.has(each.schema().name()))
+          context.components(host).stream()
               .flatMap(each -> each.requirements(all.inventory(), host).ports().stream())
               .toList();
       findings.addAll(new SurveyChecks(context, all, survey).all());

@@ -17,7 +17,7 @@ record Departure(
   /** Members restart to forget the host. That makes nothing worse while none of them is away. */
   @Override
   public boolean isHarmless(ClusterPlan.Item item) {
-    String component = item.hostPhase().phase().component();
+    String component = item.component();
     PlanContext hosts = plan.planContext();
     return hosts.inventory().with(component).stream()
         .noneMatch(host -> hosts.isAway(host, component));

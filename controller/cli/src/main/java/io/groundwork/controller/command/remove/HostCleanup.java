@@ -85,12 +85,7 @@ final class HostCleanup {
 
   /** Lists what the cleanup will do, before the user is asked for consent. */
   void announce(boolean data) {
-    List<String> tasks =
-        plan(phases(data)).itemsByHost().values().stream()
-            .flatMap(List::stream)
-            .filter(ClusterPlan.Item::hasDrift)
-            .map(item -> item.resource().id())
-            .toList();
+    List<String> tasks = plan(phases(data)).drifted().map(item -> item.resource().id()).toList();
     if (!tasks.isEmpty()) {
       String text = "to do after the host has left its clusters: " + String.join(", ", tasks);
       context.note(hostRemoval.name(), "", text);
@@ -109,7 +104,7 @@ final class HostCleanup {
     if (plan.hasDrift()) {
       new StageRunner(context, new GateRunner(context, install)).finish(plan);
     }
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
   }
 
   /** Returns the directories with data and logs. */
@@ -176,7 +171,7 @@ final class HostCleanup {
     Inventory all = planContext.inventory();
     Inventory inventory = new Inventory(all.file(), all.cluster(), alone, all.secrets());
     Set<String> everywhere = new TreeSet<>();
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       if (component.schema().isOnEveryHost()) {
         everywhere.add(component.schema().name());
       }

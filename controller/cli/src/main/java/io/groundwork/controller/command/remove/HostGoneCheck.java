@@ -118,9 +118,8 @@ public record HostGoneCheck(
     if (host.ssh().address() == null) {
       ports.add(host.ssh().portOrDefault());
     }
-    for (Component component : context.runInputs().components().values()) {
-      if (HostRemoval.clustered(context.runInputs()).contains(component.schema().name())
-          && host.has(component.schema().name())) {
+    for (Component component : context.components(host)) {
+      if (HostRemoval.clustered(context.runInputs()).contains(component.schema().name())) {
         component.requirements(planContext.inventory(), host).ports().stream()
             .filter(requiredPort -> requiredPort.protocol().equals("tcp"))
             .forEach(requiredPort -> ports.add(requiredPort.first()));

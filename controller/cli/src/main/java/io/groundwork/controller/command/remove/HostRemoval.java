@@ -140,7 +140,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
 
   /** Returns the run context of the remaining hosts. */
   RunContext others(RunContext context) {
-    Set<String> change = new HashSet<>(context.scope().changeableHosts());
+    Set<String> change = new HashSet<>(context.changeableHosts());
     change.retainAll(remaining.hosts().keySet());
     RunScope scope = context.scope().withHosts(change);
     return new RunContext(
@@ -215,7 +215,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
 
   /** Checks whether a unit of the host listens on a port. */
   boolean runs(PlanContext planContext, String unit) {
-    return planContext.facts(host).listeners().stream().anyMatch(l -> l.unit().equals(unit));
+    return planContext.facts(host).isListening(unit);
   }
 
   /** Returns the roles that the host loses. */

@@ -123,7 +123,7 @@ record RemainingHostSteps(RunContext context, PlanContext planContext, String le
   }
 
   private PhaseList all() {
-    return phases(context.scope().selectedComponents());
+    return phases(context.selectedComponents());
   }
 
   private PhaseList phases(Set<String> only) {

@@ -199,8 +199,7 @@ public final class RemoveOperation implements Operation {
   /** Ends the run if the host's clusters cannot change. The absent members' failures say why. */
   private static void requireClusters(RunContext context, PlanContext hosts, Host leaving) {
     Set<String> peers =
-        new ClusterMembers(
-                context.runInputs().inventory(), context.runInputs().components().values())
+        new ClusterMembers(context.runInputs().inventory(), context.components())
             .blockedHosts(Set.of(leaving.name()))
             .keySet();
     if (!hosts.inventory().hosts().values().stream()
@@ -225,14 +224,8 @@ public final class RemoveOperation implements Operation {
   /** Refuses --limit and --only, because all other members have to change. */
   private static void refuseLimits(RunContext context) {
     boolean all =
-        context
-                .scope()
-                .changeableHosts()
-                .containsAll(context.runInputs().inventory().hosts().keySet())
-            && context
-                .scope()
-                .selectedComponents()
-                .containsAll(context.runInputs().components().keySet());
+        context.changeableHosts().containsAll(context.runInputs().inventory().hosts().keySet())
+            && context.selectedComponents().containsAll(context.runInputs().components().keySet());
     if (!all) {
       throw new InvalidInputException(
           "--limit and --only",

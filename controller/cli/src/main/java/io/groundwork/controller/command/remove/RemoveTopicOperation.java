@@ -172,7 +172,7 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
     if (!dryRun) {
       review.confirm(consent, question(restarts));
       requireUnused(context, first, measure(reader));
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       restarts.ifPresent(each -> full.orElseThrow().free(each));
     }
     delete(context, brokers);
@@ -226,13 +226,8 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
   }
 
   private static void watch(RunContext context) {
-    try {
-      context.runInputs().ticker().wait(WATCHED);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunAbortedException("the run was stopped");
-    }
-    context.cancellation().throwIfCancelled();
+    context.runInputs().ticker().pause(WATCHED);
+    context.throwIfCancelled();
   }
 
   private void requireUnused(RunContext context, TopicContents first, TopicContents now) {

@@ -58,7 +58,7 @@ record HandBackChecks(RunContext context, PlanContext planContext, List<AdoptedM
   }
 
   boolean isSelected(AdoptedMember member) {
-    return context.scope().changeableHosts().contains(member.host().name())
-        && context.scope().selectedComponents().contains(member.component());
+    return context.changeableHosts().contains(member.host().name())
+        && context.selectedComponents().contains(member.component());
   }
 }

@@ -112,19 +112,18 @@ record HandBackPlan(List<ClusterPlan> plans) {
   void apply(RunContext context) {
     for (ClusterPlan plan : plans) {
       new StageRunner(context).apply(plan);
-      plan.itemsByHost().values().stream()
-          .flatMap(List::stream)
-          .filter(item -> item.observation().drift().has(HandBack.BOOT))
-          .forEach(item -> context.runInputs().events().add(notStartedAtBoot(item)));
+      plan.items()
+          .filter(item -> item.drift().has(HandBack.BOOT))
+          .forEach(item -> context.report(notStartedAtBoot(item)));
     }
   }
 
   private static Event.Finding notStartedAtBoot(ClusterPlan.Item item) {
     return new Event.Finding(
-        item.hostPhase().host(),
+        item.host(),
         "takeover",
         Event.Level.WARNING,
-        "nothing is known to start the former " + item.hostPhase().phase().component() + " at boot",
+        "nothing is known to start the former " + item.component() + " at boot",
         "it had no unit, and now runs in a temporary one, whose name begins with groundwork-former-",
         "Give it a unit, or put it back into its manager after you have stopped the temporary unit.",
         false);

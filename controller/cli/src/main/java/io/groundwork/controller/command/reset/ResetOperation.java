@@ -77,7 +77,7 @@ public final class ResetOperation implements Operation {
     }
     PlanContext planContext =
         new Preflight(context).preparePlanContext(writes ? Access.REVERT : Access.READ);
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     List<AdoptedMember> members = AdoptedMember.all(context.runInputs(), planContext);
     HandBackChecks checks = new HandBackChecks(context, planContext, members);
     boolean handsBack =
@@ -157,8 +157,8 @@ public final class ResetOperation implements Operation {
   private Reset plan(HandBackChecks checks, boolean handsBack) {
     RunContext context = checks.context();
     PlanContext planContext = checks.planContext();
-    Set<String> hosts = context.scope().changeableHosts();
-    Set<String> components = context.scope().selectedComponents();
+    Set<String> hosts = context.changeableHosts();
+    Set<String> components = context.selectedComponents();
     PhaseList install = PhaseList.installed(context.runInputs(), planContext, hosts, components);
     new ResetPreconditions(context, planContext).requireNoDependents(whole(context, planContext));
     HandBackPlan handBack = HandBackPlan.NONE;
@@ -177,8 +177,8 @@ public final class ResetOperation implements Operation {
 
   private void noteFormerInstallation(RunContext context, AdoptedMember member) {
     String host = member.host().name();
-    if (!context.scope().changeableHosts().contains(host)
-        || !context.scope().selectedComponents().contains(member.component())) {
+    if (!context.changeableHosts().contains(host)
+        || !context.selectedComponents().contains(member.component())) {
       return;
     }
     if (member.state() == AdoptedMember.State.FORMER) {
@@ -195,7 +195,7 @@ public final class ResetOperation implements Operation {
         .filter(Item::hasDrift)
         .map(
             item ->
-                item.observation().drift().differences().stream()
+                item.drift().differences().stream()
                     .map(each -> each.seen() + " -> " + each.wanted())
                     .collect(Collectors.joining("; ", item.resource().id() + " (", ")")))
         .toList();

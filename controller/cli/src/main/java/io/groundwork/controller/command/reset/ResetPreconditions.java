@@ -44,18 +44,15 @@ final class ResetPreconditions {
   void requireNoDependents(PhaseList whole) {
     ClusterPlan services = new Planner(context).plan(services(whole), planContext);
     Set<String> refused = new TreeSet<>();
-    for (List<Item> items : services.itemsByHost().values()) {
-      for (Item item : items) {
-        String host = item.hostPhase().host();
-        boolean serves =
-            item.observation().error() == null && !item.observation().drift().needsStart();
-        String component = item.hostPhase().phase().component();
-        boolean stays =
-            !context.scope().changeableHosts().contains(host)
-                || !context.scope().selectedComponents().contains(component);
-        if (serves && stays && dependsOnResetComponent(host, component)) {
-          refused.add(component + " on " + host);
-        }
+    for (Item item : services.items().toList()) {
+      String host = item.host();
+      boolean serves = item.observation().error() == null && !item.drift().needsStart();
+      String component = item.component();
+      boolean stays =
+          !context.changeableHosts().contains(host)
+              || !context.selectedComponents().contains(component);
+      if (serves && stays && dependsOnResetComponent(host, component)) {
+        refused.add(component + " on " + host);
       }
     }
     if (!refused.isEmpty()) {
@@ -78,8 +75,8 @@ final class ResetPreconditions {
     }
     Set<String> needed = new HashSet<>(staying.needs(host));
     boolean below =
-        context.scope().changeableHosts().contains(name)
-            && needed.stream().anyMatch(context.scope().selectedComponents()::contains);
+        context.changeableHosts().contains(name)
+            && needed.stream().anyMatch(context.selectedComponents()::contains);
     return below || clusterGoes(staying, component);
   }
 
@@ -98,8 +95,8 @@ final class ResetPreconditions {
       boolean goes =
           other != null
               && cluster.equals(ClusteredComponent.clusterOf(other, inventory))
-              && context.scope().selectedComponents().contains(play.component())
-              && context.scope().changeableHosts().stream()
+              && context.selectedComponents().contains(play.component())
+              && context.changeableHosts().stream()
                   .anyMatch(
                       name -> {
                         Host host = context.runInputs().inventory().hosts().get(name);

@@ -54,7 +54,7 @@ public final class ClientAccess {
   public static List<StatusLine> lines(RunContext context, PlanContext planContext) {
     return new ClientAccess(planContext, context.sessionPool())
         .lines(context.executor()).stream()
-            .filter(line -> context.scope().selectedComponents().contains(line.component()))
+            .filter(line -> context.selectedComponents().contains(line.component()))
             .toList();
   }
 

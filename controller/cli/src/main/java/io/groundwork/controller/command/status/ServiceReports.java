@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.status;
 
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
@@ -37,49 +38,42 @@ final class ServiceReports {
     LiveCheckRunner runner = new LiveCheckRunner(context);
     Map<String, CompletableFuture<List<Finding>>> answers = new LinkedHashMap<>();
     List<CompletableFuture<List<StatusLine>>> uses = new ArrayList<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (name, component) -> {
-              if (canBeAsked.test(name)) {
-                answers.put(
-                    name,
-                    context
-                        .executor()
-                        .start(
+    for (Component component : context.components()) {
+      String name = component.schema().name();
+      if (canBeAsked.test(name)) {
+        answers.put(
+            name,
+            context
+                .executor()
+                .start(
+                    () ->
+                        confirmed(
                             () ->
-                                confirmed(
-                                    () ->
-                                        runner.ask(planContext, component).stream()
-                                            // Other lines name the services that are away.
-                                            .filter(
-                                                found ->
-                                                    found.host() == null
-                                                        || services.isServing(name, found.host()))
-                                            .toList(),
-                                    () ->
-                                        HostExecutor.join(members).getOrDefault(name, List.of()))));
-                if (context.scope().selectedComponents().contains(name)) {
-                  uses.add(
-                      context
-                          .executor()
-                          .start(
-                              () ->
-                                  runner.readiness(planContext, component).stream()
-                                      .map(found -> line(name, found))
-                                      .toList()));
-                  uses.add(
-                      context
-                          .executor()
-                          .start(
-                              () ->
-                                  component
-                                      .liveChecks(planContext)
-                                      .describeUse(context.sessionPool())));
-                }
-              }
-            });
+                                runner.ask(planContext, component).stream()
+                                    // Other lines name the services that are away.
+                                    .filter(
+                                        found ->
+                                            found.host() == null
+                                                || services.isServing(name, found.host()))
+                                    .toList(),
+                            () -> HostExecutor.join(members).getOrDefault(name, List.of()))));
+        if (context.selectedComponents().contains(name)) {
+          uses.add(
+              context
+                  .executor()
+                  .start(
+                      () ->
+                          runner.readiness(planContext, component).stream()
+                              .map(found -> line(name, found))
+                              .toList()));
+          uses.add(
+              context
+                  .executor()
+                  .start(
+                      () -> component.liveChecks(planContext).describeUse(context.sessionPool())));
+        }
+      }
+    }
     Set<Finding> shown = new HashSet<>();
     List<StatusLine> lines = new ArrayList<>();
     BiConsumer<String, List<Finding>> show =

@@ -28,7 +28,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -181,7 +180,7 @@ public final class StatusReader {
   /** Describes what will stop working at a known time. */
   private static List<StatusLine> expiries(RunContext context, PlanContext planContext) {
     List<StatusLine> lines = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       Findings findings = new Findings();
       component.checkExpiry(planContext, findings);
       findings.all().forEach(found -> lines.add(StatusLine.of(component.schema().name(), found)));
@@ -233,11 +232,7 @@ public final class StatusReader {
   }
 
   private static List<StatusLine> check(RunContext context, List<Gate> gates) {
-    List<CompletableFuture<StatusLine>> lines = new ArrayList<>();
-    for (Gate gate : gates) {
-      lines.add(context.executor().start(() -> check(context, gate)));
-    }
-    return HostExecutor.awaitAll(lines);
+    return context.executor().map(gates, gate -> check(context, gate));
   }
 
   private static StatusLine check(RunContext context, Gate gate) {

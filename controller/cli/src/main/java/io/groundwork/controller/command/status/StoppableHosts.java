@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -61,17 +62,14 @@ public final class StoppableHosts {
   /** Returns the lines of the components that can be asked. */
   List<StatusLine> lines(Predicate<String> canBeAsked) {
     List<StatusLine> lines = new ArrayList<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (name, component) -> {
-              if (component instanceof ClusteredComponent clustered
-                  && context.scope().selectedComponents().contains(name)
-                  && canBeAsked.test(name)) {
-                lines.addAll(lines(name, clustered));
-              }
-            });
+    for (Component component : context.components()) {
+      String name = component.schema().name();
+      if (component instanceof ClusteredComponent clustered
+          && context.selectedComponents().contains(name)
+          && canBeAsked.test(name)) {
+        lines.addAll(lines(name, clustered));
+      }
+    }
     return lines;
   }
 
@@ -79,7 +77,7 @@ public final class StoppableHosts {
     List<String> hosts =
         planContext.hostsWith(name).stream()
             .map(Host::name)
-            .filter(context.scope().changeableHosts()::contains)
+            .filter(context.changeableHosts()::contains)
             .filter(host -> services.isServing(name, host))
             // Without a gate, nothing proves that the cluster can do without the host.
             .filter(host -> !component.stopGates(planContext, Set.of(host)).isEmpty())

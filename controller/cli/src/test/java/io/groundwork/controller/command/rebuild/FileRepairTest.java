@@ -104,7 +104,7 @@ class FileRepairTest {
   private void rebuild(String... lost) {
     FakeHostKeys keys = new FakeHostKeys();
     RebuildOptions options =
-        new RebuildOptions("c", null, Set.of(lost), scenario.isDryRun, UserConsent.GIVEN);
+        new RebuildOptions("c", null, Set.of(lost), Set.of(), scenario.isDryRun, UserConsent.GIVEN);
     keys.known = FakeHostKeys.NEW;
     scenario.run(new RebuildOperation(options, keys));
   }

@@ -102,7 +102,7 @@ class MachineCopyTest {
     run.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(
-                "node4", null, Set.of(lost), dryRun, questions::add),
+                "node4", null, Set.of(lost), Set.of(), dryRun, questions::add),
             keys));
     return run.journal.of(" apply ").stream()
         .map(each -> each.replace("node4 apply ", ""))

@@ -91,7 +91,7 @@ class NodeRebuildTest {
     scenario.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(
-                host, FakeHostKeys.NEW, Set.of(), false, UserConsent.GIVEN),
+                host, FakeHostKeys.NEW, Set.of(), Set.of(), false, UserConsent.GIVEN),
             keys));
     return scenario.journal.lines().stream()
         .filter(line -> line.matches(".* (apply|removes) .*"))

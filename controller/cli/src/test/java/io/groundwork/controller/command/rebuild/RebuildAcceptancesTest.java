@@ -40,7 +40,7 @@ class RebuildAcceptancesTest {
     scenario.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(
-                "c", FakeHostKeys.NEW, Set.of(), false, UserConsent.GIVEN),
+                "c", FakeHostKeys.NEW, Set.of(), Set.of(), false, UserConsent.GIVEN),
             new FakeHostKeys()));
 
     assertThat(scenario.exit()).isZero();

@@ -161,7 +161,7 @@ class RebuildOperationTest {
                 scenario.run(
                     new RebuildOperation(
                         new RebuildOperation.RebuildOptions(
-                            "keeper", null, acceptedLosses, false, UserConsent.GIVEN),
+                            "keeper", null, acceptedLosses, Set.of(), false, UserConsent.GIVEN),
                         keys)))
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("not found in the inventory");
@@ -345,7 +345,7 @@ class RebuildOperationTest {
     return scenario.run(
         new RebuildOperation(
             new RebuildOperation.RebuildOptions(
-                "c", fingerprint, acceptedLosses, false, UserConsent.GIVEN),
+                "c", fingerprint, acceptedLosses, Set.of(), false, UserConsent.GIVEN),
             keys));
   }
 }

@@ -64,7 +64,9 @@ class InterruptedLockOutTest {
     for (String host : cluster.hosts()) {
       done.put(cluster.host(host).address(), HostProgress.DUE.at(HostProgress.State.DONE));
     }
-    ReinstallRecord record = new ReinstallRecord(9, done, digestOfTheRound);
+    ReinstallRecord record =
+        new ReinstallRecord(
+            2, 9, done, digestOfTheRound, new ReinstallRecord.Round(1, List.of(), false));
     Installer unused = (environment, timeout, cancellation) -> Optional.of("it must not run");
     ReinstallOptions options =
         new ReinstallOptions(

@@ -61,7 +61,8 @@ class PendingReinstallTest extends ReinstallScenario {
   @Test
   void anOldSystemThatMayBeWipedIsNotRebuilt() {
     interruptProgram();
-    RebuildOptions options = new RebuildOptions("a", null, Set.of(), false, UserConsent.GIVEN);
+    RebuildOptions options =
+        new RebuildOptions("a", null, Set.of(), Set.of(), false, UserConsent.GIVEN);
 
     assertThat(exitOf(new RebuildOperation(options, this))).isEqualTo(3);
     assertThat(output()).contains("reinstall-pending", "--boot-timeout 1s");

@@ -284,6 +284,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
                   values(command, "--host").get(0),
                   values(command, "--host-key").stream().findFirst().orElse(null),
                   Set.copyOf(values(command, "--lose")),
+                  Set.of(),
                   false,
                   UserConsent.GIVEN),
               this);

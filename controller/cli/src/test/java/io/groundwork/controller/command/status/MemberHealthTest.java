@@ -147,7 +147,10 @@ class MemberHealthTest {
     scenario
         .nodes
         .values()
-        .forEach(node -> node.processes.put("kafka.service", new ProcessHealth(null, null, crash)));
+        .forEach(
+            node ->
+                node.processes.put(
+                    "kafka.service", new ProcessHealth(null, null, crash, true, List.of())));
     scenario.nodes.get("node2").facts.clock("1970-01-01T00:12:00Z");
 
     assertThat(findings())
@@ -169,7 +172,11 @@ class MemberHealthTest {
         .put(
             "kafka.service",
             new ProcessHealth(
-                new ProcessHealth.Use(79, 100), new ProcessHealth.Use(80, 100), null));
+                new ProcessHealth.Use(79, 100),
+                new ProcessHealth.Use(80, 100),
+                null,
+                true,
+                List.of()));
     assertThat(findings())
         .singleElement()
         .asString()

@@ -104,14 +104,12 @@ public final class HostsComponent implements Component, RebootHooks {
             .toList();
     Set<String> withoutIp = planContext.inventory().once(WITHOUT_IP);
     Map<String, List<Resource>> work = new LinkedHashMap<>();
-    for (Host host : planContext.inventory().hosts().values()) {
-      Facts facts = planContext.facts().get(host.name());
-      if (facts != null) {
-        List<Resource> resources = new ArrayList<>();
-        resources.add(new HostsFile(names(planContext, host, sorted, withoutIp)));
-        Needrestart.exemptions(host, facts).ifPresent(resources::add);
-        work.put(host.name(), resources);
-      }
+    for (Host host : planContext.reached()) {
+      Facts facts = planContext.facts(host);
+      List<Resource> resources = new ArrayList<>();
+      resources.add(new HostsFile(names(planContext, host, sorted, withoutIp)));
+      Needrestart.exemptions(host, facts).ifPresent(resources::add);
+      work.put(host.name(), resources);
     }
     return List.of(new Phase(NAME, "Names", work));
   }
@@ -180,10 +178,7 @@ public final class HostsComponent implements Component, RebootHooks {
     private HostIdentityCheck() {}
 
     static void check(PlanContext planContext, Findings findings) {
-      List<Host> reached =
-          planContext.inventory().hosts().values().stream()
-              .filter(h -> planContext.facts().containsKey(h.name()))
-              .toList();
+      List<Host> reached = planContext.reached();
       for (Host host : reached) {
         examineAddress(
             new HostCheck(findings, host.name(), "address-here"), host, planContext.facts(host));

@@ -50,10 +50,8 @@ public final class JdkComponent implements Component {
 
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
-    for (Host host : planContext.inventory().with(HostJdk.NAME)) {
-      if (planContext.facts().containsKey(host.name())) {
-        JdkPreflight.check(planContext, host, findings);
-      }
+    for (Host host : planContext.hostsWith(HostJdk.NAME)) {
+      JdkPreflight.check(planContext, host, findings);
     }
   }
 

@@ -87,11 +87,10 @@ public final class ClusterServices {
 
   /** Returns the hosts on which the service of a phase runs, according to {@link #planStop}. */
   public static Set<String> running(ClusterPlan stop, Phase phase) {
-    return stop.itemsByHost().values().stream()
-        .flatMap(List::stream)
-        .filter(item -> item.hostPhase().phase().component().equals(phase.component()))
+    return stop.items()
+        .filter(item -> item.component().equals(phase.component()))
         .filter(ClusterPlan.Item::hasDrift)
-        .map(item -> item.hostPhase().host())
+        .map(item -> item.host())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -32,7 +32,7 @@ final class MemberTakeover {
    * @throws RunAbortedException if the member was not taken over
    */
   void apply(List<HostPhase> phases, Takeover.Confirmed confirmation) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     HostPhase start = phases.get(phases.size() - 1);
     boolean isStarted = false;
     try {

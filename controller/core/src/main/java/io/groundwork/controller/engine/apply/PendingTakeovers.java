@@ -51,7 +51,7 @@ public final class PendingTakeovers {
       if (error != null) {
         findings.add(
             refusal(
-                item.hostPhase().host(),
+                item.host(),
                 "the member cannot be taken over",
                 error,
                 "Fix the cause, then run the command again."));
@@ -73,7 +73,7 @@ public final class PendingTakeovers {
   public static void announce(RunContext context, ClusterPlan plan) {
     for (ClusterPlan.Item item : items(plan)) {
       for (String text : PlanEffects.describeTakeover(item)) {
-        context.note(item.hostPhase().host(), item.hostPhase().phase().component(), text);
+        context.note(item.host(), item.component(), text);
       }
     }
   }

@@ -129,8 +129,7 @@ public final class PhaseScheduler {
     String cluster = ClusteredComponent.clusterOf(component, context.runInputs().inventory());
     if (cluster != null) {
       hosts.addAll(
-          new ClusterMembers(
-                  context.runInputs().inventory(), context.runInputs().components().values())
+          new ClusterMembers(context.runInputs().inventory(), context.components())
               .members(cluster));
     }
     hosts.retainAll(planContext.facts().keySet());

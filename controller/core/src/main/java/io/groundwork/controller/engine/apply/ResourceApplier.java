@@ -46,7 +46,7 @@ public final class ResourceApplier {
    *     before the phase was complete
    */
   public void apply(HostPhase hostPhase) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     reportActivity(hostPhase, hostPhase.phase().title());
     AtomicInteger through = new AtomicInteger();
     AtomicReference<@Nullable ResourceResult> failure = new AtomicReference<>();
@@ -118,7 +118,7 @@ public final class ResourceApplier {
 
   /** Applies a phase that the run can do without. Returns the error that has ended it, if any. */
   public Optional<String> attempt(HostPhase hostPhase) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     reportActivity(hostPhase, hostPhase.phase().title());
     AtomicReference<@Nullable ResourceResult> failure = new AtomicReference<>();
     run(hostPhase, new AtomicInteger(), failure);
@@ -146,7 +146,7 @@ public final class ResourceApplier {
 
   /** Determines what applying these phases does to their services. */
   ServiceEffect determineServiceEffect(List<HostPhase> steps) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     List<Resource> resources = steps.stream().flatMap(s -> s.resources().stream()).toList();
     String host = steps.get(0).host();
     List<Session.Observation> seen;

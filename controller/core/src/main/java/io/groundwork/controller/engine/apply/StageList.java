@@ -40,7 +40,7 @@ public final class StageList {
   /** Creates an empty list, for the stages of all components. */
   public StageList(RunContext context) {
     this(context, new LinkedHashMap<>());
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       live.put(component.schema().name(), component.liveStages(new StageControl(context)));
     }
   }

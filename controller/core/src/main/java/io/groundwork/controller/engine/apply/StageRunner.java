@@ -57,7 +57,7 @@ public final class StageRunner {
     } finally {
       context.hostOutcomes().markIncomplete(plan.planContext().facts().keySet());
     }
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
   }
 
   /** Plans the phases and does the same. Without drift, their gates are skipped, too. */
@@ -67,7 +67,7 @@ public final class StageRunner {
       apply(plan);
     }
     context.hostOutcomes().markIncomplete(planContext.facts().keySet());
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
   }
 
   /** Runs all stages of an install. Without drift, only the gates that read are checked. */

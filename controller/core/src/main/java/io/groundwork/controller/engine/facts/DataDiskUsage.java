@@ -57,19 +57,13 @@ public final class DataDiskUsage {
   /** Returns the state of each existing data directory on the selected hosts. */
   public static List<Usage> measure(RunContext context, PlanContext planContext) {
     Map<String, Set<String>> directories = new TreeMap<>();
-    for (Component component : context.runInputs().components().values()) {
-      String name = component.schema().name();
-      for (Host host : planContext.hostsWith(name)) {
-        if (context.scope().changeableHosts().contains(host.name())
-            && context.scope().selectedComponents().contains(name)) {
-          component.requirements(planContext.inventory(), host).writtenDirectories().stream()
-              .filter(path -> !planContext.facts(host).isUnreadable(path))
-              .forEach(
-                  path ->
-                      directories
-                          .computeIfAbsent(host.name(), h -> new LinkedHashSet<>())
-                          .add(path));
-        }
+    for (Component component : context.components()) {
+      for (Host host : context.selectedHosts(planContext, component)) {
+        component.requirements(planContext.inventory(), host).writtenDirectories().stream()
+            .filter(path -> !planContext.facts(host).isUnreadable(path))
+            .forEach(
+                path ->
+                    directories.computeIfAbsent(host.name(), h -> new LinkedHashSet<>()).add(path));
       }
     }
     List<CompletableFuture<List<Usage>>> hosts = new ArrayList<>();

@@ -78,10 +78,8 @@ public final class GatherConditions {
     }
     context.report(new Event.HostActivity(host.name(), "checking the machine"));
     List<String> places = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      if (host.has(component.schema().name())) {
-        places.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
-      }
+    for (Component component : context.components(host)) {
+      places.addAll(component.requirements(planContext.inventory(), host).writtenDirectories());
     }
     places.removeIf(planContext.facts(host)::isUnreadable);
     List<String> names =
@@ -106,8 +104,7 @@ public final class GatherConditions {
   private record Connections(List<ConnectionAttempt> attempts, List<Finding> lostPackets) {}
 
   private Connections tryConnections(PlanContext planContext) {
-    List<RequiredConnection> needed =
-        RequiredConnection.needed(planContext, context.runInputs().components().values());
+    List<RequiredConnection> needed = RequiredConnection.needed(planContext, context.components());
     Map<String, Set<PortEndpoint>> endpoints = new LinkedHashMap<>();
     Map<String, List<RequiredConnection>> tries = new LinkedHashMap<>();
     for (RequiredConnection each : needed) {

@@ -19,7 +19,7 @@ record HostObservation(RunContext context) {
       try {
         return observation.apply(remaining);
       } catch (SessionException e) {
-        context.cancellation().throwIfCancelled();
+        context.throwIfCancelled();
         Set<String> lost = new TreeSet<>();
         giveUp(e, lost);
         if (!remaining.facts().keySet().containsAll(lost)) {

@@ -156,7 +156,7 @@ public final class TakeoverChecks {
 
   /** The unit of a later service may require this one, and would stop with it, past all gates. */
   private void checkOrder(HostCheck check, Slot slot) {
-    Set<String> selected = context.scope().selectedComponents();
+    Set<String> selected = context.selectedComponents();
     for (Slot later : slots.subList(slots.indexOf(slot) + 1, slots.size())) {
       if (later.host().equals(slot.host())
           && later.isPending()

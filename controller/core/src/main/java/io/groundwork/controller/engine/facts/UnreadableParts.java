@@ -4,7 +4,6 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.controller.component.ClusteredComponent;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Finds the components of hosts that use a path which cannot be read. A repair leaves them out, and
@@ -56,7 +54,7 @@ public final class UnreadableParts {
     }
     Set<String> parts = new TreeSet<>();
     Map<String, List<FactRequest<?>>> requests = new HashMap<>();
-    components(host)
+    context.components(host).stream()
         .forEach(
             each ->
                 requests.put(
@@ -64,7 +62,7 @@ public final class UnreadableParts {
     paths.forEach(path -> parts.addAll(users(path, requests)));
     for (int known = 0; known < parts.size(); ) {
       known = parts.size();
-      components(host)
+      context.components(host).stream()
           .filter(each -> !Collections.disjoint(each.needs(host), parts))
           .toList()
           .forEach(each -> parts.add(each.schema().name()));
@@ -81,11 +79,6 @@ public final class UnreadableParts {
             .map(Map.Entry::getKey)
             .toList();
     return users.isEmpty() || path.isIn("/etc") ? requests.keySet() : users;
-  }
-
-  private Stream<Component> components(Host host) {
-    return context.runInputs().components().values().stream()
-        .filter(each -> host.has(each.schema().name()));
   }
 
   /** Returns the hosts for a repair that goes on without these parts. */

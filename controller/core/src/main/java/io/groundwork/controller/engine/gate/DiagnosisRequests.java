@@ -5,6 +5,7 @@ import io.groundwork.agent.resource.FileCopy;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList;
@@ -69,15 +70,12 @@ record DiagnosisRequests(RunContext context, PhaseList phaseList) {
     Set<String> directories = new LinkedHashSet<>();
     if (!suspect.dataDir().isEmpty()) {
       directories.add(suspect.dataDir());
-      context
-          .runInputs()
-          .components()
-          .forEach(
-              (name, component) -> {
-                if (host != null && host.has(name) && suspect.unit().equals(name + ".service")) {
-                  directories.addAll(component.requirements(inventory, host).writtenDirectories());
-                }
-              });
+      for (Component component : context.components()) {
+        String name = component.schema().name();
+        if (host != null && host.has(name) && suspect.unit().equals(name + ".service")) {
+          directories.addAll(component.requirements(inventory, host).writtenDirectories());
+        }
+      }
     }
     return List.copyOf(directories);
   }

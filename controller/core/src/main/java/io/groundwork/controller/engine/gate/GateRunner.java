@@ -196,7 +196,7 @@ public final class GateRunner {
             context.executor().delayedExecutor(BETWEEN_DISK_CHECKS));
     waits.add(wait);
     try {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       GateTimeout timeout = context.scope().isDryRun() ? GateTimeout.ONCE : timeouts.apply(gate);
       return gate instanceof TrialGate trial
           ? gatePoller.await(gate, timeout, () -> trial.attempt(context.sessionPool()), listener)

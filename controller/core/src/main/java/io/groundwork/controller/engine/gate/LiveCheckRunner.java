@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Asks the running services of the selected components whether they are as the inventory says. */
 public final class LiveCheckRunner {
@@ -37,13 +36,14 @@ public final class LiveCheckRunner {
   public PhaseList installPhases(PlanContext planContext) {
     List<Phase> phases = new ArrayList<>(PhaseList.of(context, planContext).phases());
     Findings findings = new Findings();
-    for (Component component : context.runInputs().components().values()) {
-      if (isSelected(component) && !planContext.hostsWith(component.schema().name()).isEmpty()) {
+    for (Component component : context.components()) {
+      if (context.isSelected(component)
+          && !planContext.hostsWith(component.schema().name()).isEmpty()) {
         component
             .liveChecks(planContext)
             .stopUnusedServices(context.sessionPool(), findings)
             .stream()
-            .filter(phase -> phase.resourcesByHost().keySet().stream().allMatch(this::isInScope))
+            .filter(phase -> phase.resourcesByHost().keySet().stream().allMatch(context::isInScope))
             .forEach(phases::add);
       }
     }
@@ -65,7 +65,7 @@ public final class LiveCheckRunner {
   /** Returns what the running services report, for all hosts of the run. */
   public List<Finding> ask(PlanContext planContext, Component component) {
     LiveChecks checks = component.liveChecks(planContext);
-    return !isSelected(component) || checks == LiveChecks.NONE
+    return !context.isSelected(component) || checks == LiveChecks.NONE
         ? List.of()
         : await(
             List.of(
@@ -77,7 +77,7 @@ public final class LiveCheckRunner {
   /** Returns how ready the cluster of a component is to take the place of another. */
   public List<Finding> readiness(PlanContext planContext, Component component) {
     Findings findings = new Findings();
-    if (isSelected(component)) {
+    if (context.isSelected(component)) {
       component.liveChecks(planContext).checkReadiness(context.sessionPool(), findings);
     }
     return findings.all();
@@ -85,7 +85,7 @@ public final class LiveCheckRunner {
 
   /** Reports the same for all components; what passes becomes a note. */
   public void reportReadiness(PlanContext planContext) {
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       String name = component.schema().name();
       for (Finding found :
           planContext.hostsWith(name).isEmpty()
@@ -113,7 +113,7 @@ public final class LiveCheckRunner {
                 () ->
                     reportLasting(
                         KernelSettingOverrides.findings(context, phaseList, planContext))));
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
         checks.add(context.executor().start(() -> reportLasting(ask(planContext, component))));
       }
@@ -128,7 +128,7 @@ public final class LiveCheckRunner {
   public PlanContext checkAfterChange(ClusterPlan plan) {
     PlanContext present = new Preflight(context).refreshFacts(plan.planContext());
     begin(plan.phaseList(), present).finish(true);
-    reportFailedTasks(present, component -> !isSelected(component));
+    reportFailedTasks(present, component -> !context.isSelected(component));
     return present;
   }
 
@@ -140,12 +140,12 @@ public final class LiveCheckRunner {
   private void reportFailedTasks(PlanContext planContext, Predicate<Component> isAsked) {
     Inventory inventory = planContext.inventory();
     List<Component> all =
-        context.runInputs().components().values().stream()
+        context.components().stream()
             .filter(each -> !planContext.hostsWith(each.schema().name()).isEmpty())
             .toList();
     List<String> clusters =
         all.stream()
-            .filter(this::isSelected)
+            .filter(context::isSelected)
             .flatMap(each -> Stream.ofNullable(ClusteredComponent.clusterOf(each, inventory)))
             .toList();
     Findings findings = new Findings();
@@ -175,11 +175,11 @@ public final class LiveCheckRunner {
      *     must then be in force, and every service must answer
      */
     public void finish(boolean isSettled) {
-      context.cancellation().throwIfCancelled();
+      context.throwIfCancelled();
       if (await(checks).stream().anyMatch(Finding::fixedByInstall) && isSettled) {
         // A service may have been starting when it was asked.
         PlanContext now = new Preflight(context).refreshFacts(planContext);
-        for (Component component : context.runInputs().components().values()) {
+        for (Component component : context.components()) {
           ask(now, component).stream()
               .filter(finding -> !isDriftOfResource(finding))
               .forEach(finding -> report(asError(finding)));
@@ -208,8 +208,8 @@ public final class LiveCheckRunner {
   }
 
   private List<CompletableFuture<List<Finding>>> values(PlanContext planContext) {
-    return context.runInputs().components().values().stream()
-        .filter(this::isSelected)
+    return context.components().stream()
+        .filter(context::isSelected)
         .map(component -> component.liveChecks(planContext))
         .filter(checks -> checks != LiveChecks.NONE)
         .map(checks -> start(findings -> checks.checkValues(context.sessionPool(), findings)))
@@ -217,14 +217,10 @@ public final class LiveCheckRunner {
   }
 
   private CompletableFuture<List<Finding>> start(Consumer<Findings> check) {
+    Predicate<Finding> isInScope = finding -> context.isInScope(finding.host());
     return context
         .executor()
-        .start(
-            () -> {
-              Findings findings = new Findings();
-              check.accept(findings);
-              return findings.all().stream().filter(finding -> isInScope(finding.host())).toList();
-            });
+        .start(() -> Findings.of(check).all().stream().filter(isInScope).toList());
   }
 
   private static List<Finding> await(List<CompletableFuture<List<Finding>>> checks) {
@@ -242,13 +238,5 @@ public final class LiveCheckRunner {
     if (reported.add(finding)) {
       context.report(finding);
     }
-  }
-
-  private boolean isSelected(Component component) {
-    return context.scope().selectedComponents().contains(component.schema().name());
-  }
-
-  private boolean isInScope(@Nullable String host) {
-    return host == null || context.scope().changeableHosts().contains(host);
   }
 }

@@ -142,8 +142,7 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
       return List.of(); // The listener is for another network.
     }
     List<String> allowed =
-        context.runInputs().components().values().stream()
-            .filter(each -> host.has(each.schema().name()))
+        context.components(host).stream()
             .flatMap(each -> each.requirements(hosts.inventory(), host).ports().stream())
             .filter(port -> port.first() == target.port())
             .flatMap(port -> port.hosts().stream())

@@ -63,8 +63,7 @@ record ReturnedProcess(RunContext context) {
     Host host = inventory.hosts().get(name);
     return host == null
         ? List.of()
-        : context.runInputs().components().values().stream()
-            .filter(component -> host.has(component.schema().name()))
+        : context.components(host).stream()
             .flatMap(component -> component.requirements(inventory, host).takeovers().stream())
             .filter(target -> target.unit().equals(unit))
             .toList();

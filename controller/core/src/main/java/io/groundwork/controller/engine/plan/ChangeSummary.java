@@ -41,7 +41,7 @@ public final class ChangeSummary {
 
   private static String describe(ClusterPlan.Item item) {
     Set<String> aspects = new TreeSet<>();
-    for (Difference each : item.observation().drift().differences()) {
+    for (Difference each : item.drift().differences()) {
       if (each.couldNotBeRead()) {
         aspects.add("perhaps: the present values cannot be read");
         continue;

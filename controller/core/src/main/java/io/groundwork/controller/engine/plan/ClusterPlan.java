@@ -41,6 +41,18 @@ public record ClusterPlan(
       return observation.error() != null || !observation.drift().isEmpty();
     }
 
+    public String host() {
+      return hostPhase.host();
+    }
+
+    public String component() {
+      return hostPhase.phase().component();
+    }
+
+    public Drift drift() {
+      return observation.drift();
+    }
+
     private Event event() {
       return new Event.ResourceDone(
           hostPhase.host(),
@@ -85,15 +97,15 @@ public record ClusterPlan(
 
   /** Returns the items that have drifted, of all hosts. */
   public Stream<Item> drifted() {
-    return itemsByHost.values().stream().flatMap(List::stream).filter(Item::hasDrift);
+    return items().filter(Item::hasDrift);
   }
 
   /** Returns the resources of a component that have drifted on any host. */
   public Map<Resource, Drift> drifted(String component) {
     Map<Resource, Drift> drifted = new LinkedHashMap<>();
     drifted()
-        .filter(item -> item.hostPhase().phase().component().equals(component))
-        .forEach(item -> drifted.put(item.resource(), item.observation().drift()));
+        .filter(item -> item.component().equals(component))
+        .forEach(item -> drifted.put(item.resource(), item.drift()));
     return drifted;
   }
 
@@ -107,8 +119,12 @@ public record ClusterPlan(
         .anyMatch(
             item ->
                 item.resource() instanceof Archive
-                    ? deleted.isEmpty() || !item.observation().drift().has("tree")
+                    ? deleted.isEmpty() || !item.drift().has("tree")
                     : item.resource() instanceof ProgramFile || item.resource() instanceof Link);
+  }
+
+  public Stream<Item> items() {
+    return itemsByHost.values().stream().flatMap(List::stream);
   }
 
   /** Returns the resources of a host; empty if it has none. */

@@ -169,23 +169,22 @@ public final class PlanEffects {
   private static boolean starts(Item item, Phase phase) {
     boolean service =
         item.resource() instanceof Service || item.resource() instanceof ServiceRestarted;
-    return item.hostPhase().phase() == phase && service && item.observation().drift().needsStart();
+    return item.hostPhase().phase() == phase && service && item.drift().needsStart();
   }
 
   private void item(Item item, Map<String, String> restarts, List<Effect> effects) {
-    String host = item.hostPhase().host();
-    String component = item.hostPhase().phase().component();
+    String host = item.host();
+    String component = item.component();
     if (item.resource() instanceof Archive archive && item.hasDrift()) {
       effects.add(new Effect(host, component, transfer(host, archive)));
     } else if (item.resource() instanceof Takeover) {
       describeTakeover(item).forEach(text -> effects.add(new Effect(host, component, text)));
-    } else if (item.resource() instanceof HandBack back
-        && item.observation().drift().needsRestart()) {
+    } else if (item.resource() instanceof HandBack back && item.drift().needsRestart()) {
       restarts.put(host, back.unit());
     } else if (item.resource() instanceof Service service) {
       service(item, service, restarts, effects);
     } else if (item.resource() instanceof ServiceRestarted serviceRestarted
-        && item.observation().drift().needsRestart()) {
+        && item.drift().needsRestart()) {
       effects.add(new Effect(host, component, serviceRestarted.unit() + " restarts"));
       restarts.put(host, serviceRestarted.unit());
     }
@@ -212,9 +211,9 @@ public final class PlanEffects {
 
   private void service(
       Item item, Service service, Map<String, String> restarts, List<Effect> effects) {
-    String host = item.hostPhase().host();
-    String component = item.hostPhase().phase().component();
-    Drift drift = item.observation().drift();
+    String host = item.host();
+    String component = item.component();
+    Drift drift = item.drift();
     if (drift.needsStart()) {
       effects.add(new Effect(host, component, service.unit() + " starts: it is not running"));
     } else if (drift.needsRestart()) {
@@ -271,7 +270,7 @@ public final class PlanEffects {
 
   /** Returns a sentence for each change that a take-over or a hand-back makes. */
   public static List<String> describeTakeover(ClusterPlan.Item item) {
-    return item.observation().drift().differences().stream()
+    return item.drift().differences().stream()
         .map(each -> item.resource().id() + ": " + each.seen() + " will be " + each.wanted())
         .toList();
   }

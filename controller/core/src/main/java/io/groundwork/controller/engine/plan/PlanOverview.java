@@ -85,13 +85,13 @@ public final class PlanOverview {
     return plan.itemsByHost().keySet().stream()
         .sorted()
         .flatMap(host -> plan.items(host).stream())
-        .filter(item -> item.hostPhase().phase().component().equals(component))
+        .filter(item -> item.component().equals(component))
         .toList();
   }
 
   private ComponentChange change(String component, List<Phase> phases, List<Item> items) {
     Set<String> hosts = new LinkedHashSet<>();
-    items.stream().filter(Item::hasDrift).forEach(item -> hosts.add(item.hostPhase().host()));
+    items.stream().filter(Item::hasDrift).forEach(item -> hosts.add(item.host()));
     Set<String> from = new TreeSet<>();
     Set<String> to = new TreeSet<>();
     items.forEach(item -> version(item, from, to));
@@ -129,7 +129,7 @@ public final class PlanOverview {
     int slash = archive.path().lastIndexOf('/');
     String current = archive.path().substring(0, slash) + "/current";
     List<Difference> link =
-        plan.items(item.hostPhase().host()).stream()
+        plan.items(item.host()).stream()
             .filter(other -> other.resource() instanceof Link l && l.path().equals(current))
             .flatMap(other -> other.observation().drift().differences().stream())
             .toList();
@@ -141,8 +141,8 @@ public final class PlanOverview {
 
   /** Checks whether an archive has a program beside the component's own, such as helm or crictl. */
   private boolean isTool(Item item, Archive archive) {
-    return !archive.path().contains("/" + item.hostPhase().phase().component() + "/")
-        && plan.items(item.hostPhase().host()).stream()
+    return !archive.path().contains("/" + item.component() + "/")
+        && plan.items(item.host()).stream()
             .anyMatch(
                 other ->
                     other.resource() instanceof ProgramLinks links

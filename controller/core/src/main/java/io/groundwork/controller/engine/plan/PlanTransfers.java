@@ -91,7 +91,7 @@ public record PlanTransfers(List<Transfer> transfers) {
   /** Returns the bytes of the probes that new members get. Their agents are there already. */
   private long probeBytes(RunContext context) {
     Set<String> members = new HashSet<>();
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       if (component instanceof MemberComponent) {
         context
             .runInputs()

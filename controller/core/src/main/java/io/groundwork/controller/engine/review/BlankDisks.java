@@ -23,7 +23,7 @@ final class BlankDisks {
         .anyMatch(
             item ->
                 item.resource() instanceof DataDisk disk
-                    && item.observation().drift().has("file system")
+                    && item.drift().has("file system")
                     && disk.path().equals(entry.path())
                     && entry
                         .difference(

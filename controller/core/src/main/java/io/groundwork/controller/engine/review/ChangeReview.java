@@ -264,7 +264,7 @@ public final class ChangeReview {
     if (!sentences.isEmpty()) {
       UserConsent.ask(context, consent, String.join(" ", sentences));
     }
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     context.sessionPool().allowChanges();
   }
 

@@ -23,7 +23,7 @@ public final class ChangedFiles {
   private ChangedFiles() {}
 
   static List<Event> findings(ClusterPlan plan) {
-    return changed(plan).map(item -> finding(item.hostPhase().host(), item)).toList();
+    return changed(plan).map(item -> finding(item.host(), item)).toList();
   }
 
   /**
@@ -31,17 +31,14 @@ public final class ChangedFiles {
    * or for the id in a new data directory.
    */
   static Stream<Item> ofServices(ClusterPlan plan) {
-    return changed(plan)
-        .filter(item -> !isTakenAsItComes(item, plan.items(item.hostPhase().host())));
+    return changed(plan).filter(item -> !isTakenAsItComes(item, plan.items(item.host())));
   }
 
   /** Checks whether a service gets back a file of the inventory that was installed last. */
   public static boolean isRestored(Item item, PlanContext hosts) {
     InstalledCluster cluster = InstalledCluster.of(hosts);
     return (item.resource() instanceof File || item.resource() instanceof Unit)
-        && cluster
-            .machine(item.hostPhase().host())
-            .hasStarted(item.hostPhase().phase().component() + ".service")
+        && cluster.machine(item.host()).hasStarted(item.component() + ".service")
         && cluster.isInventoryCurrent();
   }
 
@@ -69,8 +66,7 @@ public final class ChangedFiles {
     if (item.resource() instanceof Service service) {
       // A changed file is reported by itself, so the service is not reported again.
       boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
-      return item.observation().error() != null
-          || (item.observation().drift().needsRestart() && !told);
+      return item.observation().error() != null || (item.drift().needsRestart() && !told);
     }
     Phase phase = item.hostPhase().phase();
     boolean read =
@@ -84,7 +80,7 @@ public final class ChangedFiles {
   private static Event finding(String host, Item item) {
     return Event.Finding.error(
             host,
-            item.hostPhase().phase().component() + "-files",
+            item.component() + "-files",
             item.resource().id() + " differs from the inventory",
             "a start would apply changes that no plan has shown",
             "Run 'groundwork plan', then 'groundwork install', which also restarts the services that"

@@ -9,7 +9,6 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
-import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.GatherConditions;
 import io.groundwork.controller.engine.facts.TakeoverChecks;
@@ -28,12 +27,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all components for their findings. Commands that change something get them through {@link
@@ -55,7 +52,7 @@ public record ComponentChecks(RunContext context) {
 
   /** Checks the inventory against the facts of the machines. */
   List<Finding> requirements(PlanContext hosts) {
-    return components().stream()
+    return context.components().stream()
         .sorted(Comparator.comparing(Component::plansOthers))
         .flatMap(each -> requirements(hosts, each).stream())
         .toList();
@@ -78,8 +75,8 @@ public record ComponentChecks(RunContext context) {
 
   /** Reports edits and members of the selected components, for a run that changes nothing. */
   public void reportClusters(PlanContext hosts) {
-    context.report(edits(hosts, this::isSelected));
-    context.report(inScope(members(hosts, this::isSelected)));
+    context.report(edits(hosts, context::isSelected));
+    context.report(inScope(members(hosts, context::isSelected)));
   }
 
   /** Finds the edits of the inventory that the running clusters cannot follow. */
@@ -116,7 +113,7 @@ public record ComponentChecks(RunContext context) {
    */
   private boolean isGuarded(Component component, PlanContext hosts) {
     String unit = component.schema().name() + ".service";
-    return isSelected(component)
+    return context.isSelected(component)
         || !(component instanceof MemberComponent)
         || hosts.facts().values().stream()
             .anyMatch(
@@ -126,7 +123,7 @@ public record ComponentChecks(RunContext context) {
   private List<Findings> live(
       PlanContext hosts, Predicate<Component> asked, BiConsumer<LiveChecks, Findings> check) {
     List<Consumer<Findings>> checks = new ArrayList<>();
-    for (Component component : components()) {
+    for (Component component : context.components()) {
       if (asked.test(component) && !hosts.hostsWith(component.schema().name()).isEmpty()) {
         LiveChecks own = component.liveChecks(hosts);
         if (own != LiveChecks.NONE) {
@@ -152,7 +149,7 @@ public record ComponentChecks(RunContext context) {
       return stopped;
     }
     List<Consumer<Findings>> checks = new ArrayList<>();
-    for (Component component : components()) {
+    for (Component component : context.components()) {
       Map<Resource, Drift> drifted = plan.drifted(component.schema().name());
       if (!drifted.isEmpty()) {
         LiveChecks own = component.liveChecks(plan.planContext());
@@ -178,21 +175,20 @@ public record ComponentChecks(RunContext context) {
   }
 
   private static boolean has(ClusterPlan plan, String component, String host) {
-    return plan.items(host).stream()
-        .anyMatch(item -> item.hostPhase().phase().component().equals(component));
+    return plan.items(host).stream().anyMatch(item -> item.component().equals(component));
   }
 
   /** Finds the services that would not start after a plan, and the files that it deletes. */
   public List<Finding> start(ClusterPlan plan) {
     List<Consumer<Findings>> checks = new ArrayList<>();
-    for (Component component : components()) {
+    for (Component component : context.components()) {
       for (Host host : plan.planContext().hostsWith(component.schema().name())) {
         List<String> deleted = DeletedFiles.on(plan, host.name());
         // Two components may run from the same files.
-        boolean isAffected = isSelected(component) || !deleted.isEmpty();
+        boolean isAffected = context.isSelected(component) || !deleted.isEmpty();
         LiveChecks own = component.liveChecks(plan.planContext());
         if (isAffected
-            && isInScope(host.name())
+            && context.isInScope(host.name())
             && own != LiveChecks.NONE
             && !plan.planContext().isAway(host, component.schema().name())
             && !plan.bringsPrograms(host.name(), deleted)) {
@@ -215,7 +211,7 @@ public record ComponentChecks(RunContext context) {
     NodeConditions conditions =
         new GatherConditions(context, measuresDisks).gatherConditions(hosts);
     Findings findings = new Findings(this::isFixedByInstall);
-    PreflightChecks.check(hosts, conditions, components(), findings);
+    PreflightChecks.check(hosts, conditions, context.components(), findings);
     inScope(run(new SupplyChecks(context, hosts, canPlan).all(conditions))).forEach(findings::add);
     return findings.all();
   }
@@ -225,7 +221,7 @@ public record ComponentChecks(RunContext context) {
     IntendedChange.Removal removal = Objects.requireNonNull(change.removal());
     PlanContext hosts = removal.planContext();
     List<Event.Failed> refusals = new ArrayList<>();
-    for (Component component : components()) {
+    for (Component component : context.components()) {
       String name = component.schema().name();
       for (Host host : hosts.hostsWith(name)) {
         Refusal refusal =
@@ -242,25 +238,13 @@ public record ComponentChecks(RunContext context) {
 
   /** Runs the checks at the same time, each with findings of its own. */
   private List<Findings> run(List<Consumer<Findings>> checks) {
-    List<CompletableFuture<Findings>> running = new ArrayList<>();
-    for (Consumer<Findings> check : checks) {
-      running.add(
-          context
-              .executor()
-              .start(
-                  () -> {
-                    Findings findings = new Findings();
-                    check.accept(findings);
-                    return findings;
-                  }));
-    }
-    return HostExecutor.awaitAll(running);
+    return context.executor().map(checks, Findings::of);
   }
 
   private List<Finding> inScope(List<Findings> all) {
     return all.stream()
         .flatMap(each -> each.all().stream())
-        .filter(finding -> isInScope(finding.host()))
+        .filter(finding -> context.isInScope(finding.host()))
         .distinct()
         .toList();
   }
@@ -269,20 +253,7 @@ public record ComponentChecks(RunContext context) {
     Inventory inventory = context.runInputs().inventory();
     Host host = inventory.hosts().get(name);
     return host != null
-        && components().stream()
-            .anyMatch(
-                c -> host.has(c.schema().name()) && c.requirements(inventory, host).isFixed(check));
-  }
-
-  private Collection<Component> components() {
-    return context.runInputs().components().values();
-  }
-
-  private boolean isSelected(Component component) {
-    return context.scope().selectedComponents().contains(component.schema().name());
-  }
-
-  private boolean isInScope(@Nullable String host) {
-    return host == null || context.scope().changeableHosts().contains(host);
+        && context.components(host).stream()
+            .anyMatch(c -> c.requirements(inventory, host).isFixed(check));
   }
 }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.RecordKeeper.Planned;
@@ -10,19 +11,12 @@ import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Asks every {@link RecordKeeper} about a plan, whatever the run selects. */
 public record ComponentRecords(RunContext context) {
 
-  private Stream<RecordKeeper> keepers() {
-    return context.runInputs().components().values().stream()
-        .filter(RecordKeeper.class::isInstance)
-        .map(RecordKeeper.class::cast);
-  }
-
   List<String> paths() {
-    return keepers().map(RecordKeeper::recordPath).toList();
+    return context.components(RecordKeeper.class).stream().map(RecordKeeper::recordPath).toList();
   }
 
   /** Finds what the records forbid. */
@@ -31,49 +25,38 @@ public record ComponentRecords(RunContext context) {
       return List.of();
     }
     Findings findings = new Findings();
-    keepers()
-        .forEach(
-            each ->
-                each.checkPlan(plan.planContext(), planned(plan), context.sessionPool(), findings));
+    for (RecordKeeper keeper : context.components(RecordKeeper.class)) {
+      keeper.checkPlan(plan.planContext(), planned(plan), context.sessionPool(), findings);
+    }
     return findings.all();
   }
 
   /** Reports what the plan puts on record, and returns the same sentences for the question. */
   public List<String> announce(ClusterPlan plan) {
     List<String> sentences = new ArrayList<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (name, component) -> {
-              if (component instanceof RecordKeeper keeper) {
-                for (String each :
-                    keeper.consequences(plan.planContext(), planned(plan), context.sessionPool())) {
-                  context.note(null, name, each);
-                  sentences.add(each);
-                }
-              }
-            });
+    for (Component component : context.components()) {
+      String name = component.schema().name();
+      if (component instanceof RecordKeeper keeper) {
+        for (String each :
+            keeper.consequences(plan.planContext(), planned(plan), context.sessionPool())) {
+          context.note(null, name, each);
+          sentences.add(each);
+        }
+      }
+    }
     return sentences;
   }
 
   /** Returns each record for the hosts on which the plan changes it. */
   List<Map<String, Resource>> changes(ClusterPlan plan) {
-    return keepers()
+    return context.components(RecordKeeper.class).stream()
         .map(each -> each.records(plan.planContext(), planned(plan), context.sessionPool()))
         .toList();
   }
 
   private static List<Planned> planned(ClusterPlan plan) {
-    return plan.itemsByHost().values().stream()
-        .flatMap(List::stream)
-        .map(
-            item ->
-                new Planned(
-                    item.hostPhase().host(),
-                    item.hostPhase().phase().component(),
-                    item.resource(),
-                    item.observation().drift()))
+    return plan.items()
+        .map(item -> new Planned(item.host(), item.component(), item.resource(), item.drift()))
         .toList();
   }
 }

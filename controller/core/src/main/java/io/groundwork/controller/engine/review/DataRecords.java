@@ -232,7 +232,7 @@ final class DataRecords {
   /** An empty mount point is not the directory that will have the data. */
   private static boolean awaitsDisk(ClusterPlan plan, Host host, String path) {
     return plan.items(host.name()).stream()
-        .filter(item -> item.observation().drift().has("mounted"))
+        .filter(item -> item.drift().has("mounted"))
         .map(ClusterPlan.Item::resource)
         .anyMatch(
             resource ->
@@ -277,6 +277,6 @@ final class DataRecords {
   }
 
   private boolean isSelected(String component) {
-    return context.scope().selectedComponents().contains(component);
+    return context.selectedComponents().contains(component);
   }
 }

@@ -229,9 +229,9 @@ final class DataReview {
     }
     List<String> declared = new ArrayList<>();
     for (Host host : missing.reached()) {
-      if (context.scope().changeableHosts().contains(host.name())) {
+      if (context.changeableHosts().contains(host.name())) {
         missing.declared(host).stream()
-            .filter(each -> context.scope().selectedComponents().contains(each.component()))
+            .filter(each -> context.selectedComponents().contains(each.component()))
             .forEach(each -> declared.add(host.name() + ":" + each.directory().path()));
       }
     }

@@ -79,12 +79,12 @@ final class InstalledCheck {
             && (command == REMOVE_DEAD_HOST || rebuilds())) {
           findings.add(unlisted.moved(hosts, installed, host));
         }
-        for (Component component : components(host)) {
+        for (Component component : context.components(host)) {
           checkSettings(check, host, component, listed);
         }
         if (!hosts.isUnreachable(host) && isOwn(host)) {
           new InstalledDirectories(context, command, target, host, cluster)
-              .check(check, components(host), listed);
+              .check(check, context.components(host), listed);
         }
       }
     }
@@ -95,12 +95,6 @@ final class InstalledCheck {
   private boolean isOwn(Host host) {
     InstalledMachine machine = cluster.machine(host.name());
     return !machine.isInstalled() || machine.belongsTo(inventory.cluster());
-  }
-
-  private List<Component> components(Host host) {
-    return context.runInputs().components().values().stream()
-        .filter(component -> host.has(component.schema().name()))
-        .toList();
   }
 
   private boolean rebuilds() {
@@ -150,7 +144,7 @@ final class InstalledCheck {
     Set<String> clusters = new HashSet<>();
     for (Host host : inventory.hosts().values()) {
       for (Component component :
-          target.hosts().contains(host.name()) ? components(host) : List.<Component>of()) {
+          target.hosts().contains(host.name()) ? context.components(host) : List.<Component>of()) {
         String cluster = ClusteredComponent.clusterOf(component, inventory);
         if (cluster != null && target.components().contains(component.schema().name())) {
           clusters.add(cluster);
@@ -162,19 +156,16 @@ final class InstalledCheck {
 
   private void checkRoles(HostCheck check, Host host, InstalledHost installed) {
     Set<String> missing = new TreeSet<>();
-    context
-        .runInputs()
-        .components()
-        .forEach(
-            (name, component) -> {
-              boolean isListed =
-                  component.schema().isOnEveryHost() ? host.roles().contains(name) : host.has(name);
-              if (!isListed
-                  && (installed.has(name) || isLeftRunning(host, name))
-                  && concerns(name, target.hosts().contains(host.name()))) {
-                missing.add(name);
-              }
-            });
+    for (Component component : context.components()) {
+      String name = component.schema().name();
+      boolean isListed =
+          component.schema().isOnEveryHost() ? host.roles().contains(name) : host.has(name);
+      if (!isListed
+          && (installed.has(name) || isLeftRunning(host, name))
+          && concerns(name, target.hosts().contains(host.name()))) {
+        missing.add(name);
+      }
+    }
     if (!missing.isEmpty()) {
       Set<String> roles = new TreeSet<>(host.roles());
       roles.addAll(missing);

@@ -64,11 +64,9 @@ record InstalledDirectories(
       return;
     }
     Facts files =
-        context
-            .sessionPool()
-            .session(host.name())
-            .gatherFacts(
-                Stream.concat(missing.stream(), foreign.stream()).map(PathState::new).toList());
+        context.gather(
+            host.name(),
+            Stream.concat(missing.stream(), foreign.stream()).map(PathState::new).toList());
     String overlooked = withContent(missing, files);
     String others = withContent(foreign, files);
     if (!others.isEmpty()) {

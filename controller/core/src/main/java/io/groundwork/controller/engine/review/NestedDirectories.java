@@ -35,7 +35,7 @@ record NestedDirectories(RunContext context, IntendedChange.Removal removal) {
 
   private List<Finding> within(Host host, String deleted) {
     Facts facts = removal.planContext().facts(host);
-    return context.runInputs().components().values().stream()
+    return context.components().stream()
         .filter(component -> !removal.components().contains(component.schema().name()))
         .flatMap(
             component ->

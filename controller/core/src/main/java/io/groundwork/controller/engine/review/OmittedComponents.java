@@ -54,9 +54,9 @@ final class OmittedComponents {
 
   /** Returns the components that are not selected, but that the selected ones need on a host. */
   private Set<String> omittedNeeds(Host host) {
-    Set<String> selected = context.scope().selectedComponents();
+    Set<String> selected = context.selectedComponents();
     Set<String> needs = new TreeSet<>();
-    for (Component component : context.runInputs().components().values()) {
+    for (Component component : context.components()) {
       String name = component.schema().name();
       if (selected.contains(name) && host.has(name)) {
         needs.addAll(component.needs(host));
@@ -77,15 +77,15 @@ final class OmittedComponents {
     for (Item item : items) {
       boolean isProgram =
           item.resource() instanceof Archive || item.resource() instanceof ProgramFile;
-      if (isProgram && item.observation().drift().has("present")) {
-        components.add(item.hostPhase().phase().component());
+      if (isProgram && item.drift().has("present")) {
+        components.add(item.component());
       }
     }
     return components;
   }
 
   private Finding finding(Host host, Set<String> missing, Set<String> omitted) {
-    String only = String.join(",", new TreeSet<>(context.scope().selectedComponents()));
+    String only = String.join(",", new TreeSet<>(context.selectedComponents()));
     return Finding.error(
         host.name(),
         "needed-components",

@@ -46,7 +46,7 @@ record OmittedQuorums(RunContext context, ClusterPlan plan) {
     List<StoppedMembers.Stopped> down = members.of(quorum);
     long stopped = down.stream().filter(StoppedMembers.Stopped::hasRun).count();
     int running = plan.planContext().inventory().with(name).size() - down.size();
-    return !context.scope().selectedComponents().contains(name) && stopped >= running;
+    return !context.selectedComponents().contains(name) && stopped >= running;
   }
 
   private static Finding finding(MemberComponent quorum) {

@@ -107,7 +107,7 @@ final class ReviewRounds {
   }
 
   private List<? extends Event> run(ReviewCheck check, IntendedChange change, Target target) {
-    context.cancellation().throwIfCancelled();
+    context.throwIfCancelled();
     if (check.round == Round.PLAN
         && change.isEmpty()
         && change.removal() == null

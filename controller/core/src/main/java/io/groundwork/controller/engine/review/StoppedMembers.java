@@ -91,9 +91,7 @@ public final class StoppedMembers {
 
   /** Returns the components with members, those of a quorum first. */
   List<MemberComponent> components() {
-    return context.runInputs().components().values().stream()
-        .filter(MemberComponent.class::isInstance)
-        .map(MemberComponent.class::cast)
+    return context.components(MemberComponent.class).stream()
         .sorted(Comparator.comparing(each -> !each.isQuorum()))
         .toList();
   }

@@ -2,7 +2,6 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.ConditionRequest;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
@@ -26,10 +25,8 @@ record StorageDependants(RunContext context) {
     }
     PlanContext hosts = removal == null ? change.plan().planContext() : removal.planContext();
     Findings findings = new Findings();
-    for (Component component : context.runInputs().components().values()) {
-      if (component instanceof StorageProvider provider) {
-        provider.checkDependants(hosts, outage, context.sessionPool(), this::condition, findings);
-      }
+    for (StorageProvider provider : context.components(StorageProvider.class)) {
+      provider.checkDependants(hosts, outage, context.sessionPool(), this::condition, findings);
     }
     question.addAll(findings.losses());
     return findings.all();
@@ -42,7 +39,7 @@ record StorageDependants(RunContext context) {
             .filter(host -> removal.hosts().contains(host.name()))
             .filter(host -> removal.planContext().facts().containsKey(host.name()))
             .toList(),
-        context.runInputs().components().values().stream()
+        context.components().stream()
             .filter(component -> removal.components().contains(component.schema().name()))
             .toList());
   }

@@ -35,15 +35,10 @@ final class SupplyChecks {
   List<Consumer<Findings>> all(NodeConditions conditions) {
     List<Consumer<Findings>> checks = new ArrayList<>();
     Map<String, Prerequisites> byHost = new HashMap<>();
-    for (Component component : context.runInputs().components().values()) {
-      String name = component.schema().name();
-      for (Host host : hosts.hostsWith(name)) {
-        if (context.scope().selectedComponents().contains(name)
-            && context.scope().changeableHosts().contains(host.name())) {
-          byHost.merge(host.name(), component.prerequisites(hosts, host), Prerequisites::and);
-          checks.add(
-              found -> component.preflightSources(hosts, host, context.sessionPool(), found));
-        }
+    for (Component component : context.components()) {
+      for (Host host : context.selectedHosts(hosts, component)) {
+        byHost.merge(host.name(), component.prerequisites(hosts, host), Prerequisites::and);
+        checks.add(found -> component.preflightSources(hosts, host, context.sessionPool(), found));
       }
     }
     for (Host host : hosts.inventory().hosts().values()) {

@@ -44,7 +44,7 @@ final class UnansweredChecks {
       try {
         context.stopAtError(check.findings(context.sessionPool()));
       } catch (IOException e) {
-        if (context.scope().selectedComponents().contains(check.component())) {
+        if (context.selectedComponents().contains(check.component())) {
           // The gate waits for an answer, and reports why there is none.
           new GateRunner(context).requireOpen(List.of(check));
         } else {

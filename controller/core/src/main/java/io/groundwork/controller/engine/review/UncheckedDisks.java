@@ -47,8 +47,7 @@ record UncheckedDisks(Map<String, List<String>> mountPoints) {
     Map<String, List<String>> mountPoints = new TreeMap<>(after(context, plan).mountPoints);
     for (String host : plan.itemsByHost().keySet()) {
       for (ClusterPlan.Item item : plan.items(host)) {
-        if (item.resource() instanceof ExistingDisk disk
-            && item.observation().drift().has("mounted")) {
+        if (item.resource() instanceof ExistingDisk disk && item.drift().has("mounted")) {
           mountPoints.computeIfAbsent(host, name -> new ArrayList<>()).add(disk.path());
         }
       }

@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.error.SystemError;
-import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
@@ -64,7 +63,7 @@ final class UnlistedHosts {
     if (InstalledCluster.of(hosts).knowsAllHosts() || hosts.facts().isEmpty()) {
       return InstalledCluster.of(hosts).unlisted();
     }
-    Facts names = gather(asker(hosts), List.of(NAMES));
+    Facts names = context.gather(asker(hosts).name(), List.of(NAMES));
     Map<String, String> written = HostsFile.written(names.text(NAMES).orElse(""));
     Set<String> listed = new LinkedHashSet<>();
     for (Host host : hosts.inventory().hosts().values()) {
@@ -162,7 +161,7 @@ final class UnlistedHosts {
         && !links.isEmpty()
         && hosts.facts(host).listeners().stream()
             .noneMatch(each -> members(host).anyMatch(each.unit()::equals))
-        && links.stream().noneMatch(gather(host, PathState.of(links))::exists);
+        && links.stream().noneMatch(context.gather(host.name(), PathState.of(links))::exists);
   }
 
   /** A refused connection is an answer: a machine that is off does not refuse. */
@@ -212,9 +211,5 @@ final class UnlistedHosts {
     return context.runInputs().components().entrySet().stream()
         .filter(each -> host.has(each.getKey()) && each.getValue() instanceof ClusteredComponent)
         .map(each -> each.getKey() + ".service");
-  }
-
-  private Facts gather(Host host, List<FactRequest<?>> requests) {
-    return context.sessionPool().session(host.name()).gatherFacts(requests);
   }
 }

@@ -122,7 +122,7 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
     String unit = identity.service() + ".service";
     if (folder.hasFormer()
         && CertificateExpiry.authorityHasExpired(facts, identity)
-        && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit))) {
+        && facts.isListening(unit)) {
       on(host)
           .error(
               identity.service() + " runs with a CA that has expired",

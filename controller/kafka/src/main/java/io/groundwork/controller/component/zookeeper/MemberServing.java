@@ -20,11 +20,6 @@ record MemberServing(Ensemble ensemble, Member member) implements ZooKeeperGate 
   }
 
   @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(90);
-  }
-
-  @Override
   public Suspect suspect() {
     return member.suspect();
   }

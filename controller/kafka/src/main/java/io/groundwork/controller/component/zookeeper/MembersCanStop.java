@@ -3,7 +3,6 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,6 @@ record MembersCanStop(VotingViews votingViews, Set<String> stopping) implements 
   @Override
   public @Nullable String host() {
     return stopping.size() == 1 ? stopping.iterator().next() : null;
-  }
-
-  @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.StatusKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,11 +22,6 @@ record OneLeader(Ensemble ensemble) implements ZooKeeperGate {
   @Override
   public StatusKind statusKind() {
     return ensemble.isStandalone() ? StatusKind.OTHER : StatusKind.LEADER;
-  }
-
-  @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override

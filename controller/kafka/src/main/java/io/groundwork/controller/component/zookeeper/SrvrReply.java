@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.node.TextLines;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
@@ -41,11 +42,6 @@ public record SrvrReply(String mode, String zxid, String why) {
   }
 
   private static String value(String reply, String name) {
-    return reply
-        .lines()
-        .filter(l -> l.startsWith(name))
-        .map(l -> l.substring(name.length()).strip())
-        .findFirst()
-        .orElse("");
+    return TextLines.value(reply, name).orElse("");
   }
 }

@@ -3,13 +3,13 @@ package io.groundwork.controller.component.zookeeper;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.MemberIds;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,8 @@ final class ZooKeeperValidation {
     settings.checkProperties(h -> of(h).properties(), (h, name) -> property(name, h, isEncrypted));
     settings.check(h -> whitelist(of(h).properties()), "properties", "4lw.commands.whitelist");
     ZooKeeperProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());
-    checkIds(inventory, problems);
+    MemberIds.checkUnique(
+        inventory, ZooKeeper.NAME, h -> of(h).id(), "each member needs its own id", problems);
     checkMembers(inventory, problems);
   }
 
@@ -175,24 +176,6 @@ final class ZooKeeperValidation {
         ? null
         : new Violation(
             "srvr is not in the whitelist", "add srvr, which the gates (health checks) need");
-  }
-
-  private static void checkIds(Inventory inventory, Problems problems) {
-    Map<Integer, String> seen = new HashMap<>();
-    for (Host host : inventory.with(ZooKeeper.NAME)) {
-      Integer id = of(host).id();
-      String[] place = {"hosts", host.name(), ZooKeeper.NAME, "id"};
-      if (id == null) {
-        continue;
-      }
-      String other = seen.putIfAbsent(id, host.name());
-      if (other != null) {
-        problems.error(
-            "zookeeper id " + id + " is already used by " + other,
-            "each member needs its own id",
-            place);
-      }
-    }
   }
 
   private static void checkMembers(Inventory inventory, Problems problems) {

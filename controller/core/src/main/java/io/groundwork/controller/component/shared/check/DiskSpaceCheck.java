@@ -28,14 +28,12 @@ public final class DiskSpaceCheck {
   /** Adds a finding for each host on which archives will be unpacked. */
   public static void check(PlanContext planContext, Findings findings) {
     List<Component> components = Components.of(planContext.inventory());
-    for (Host host : planContext.inventory().hosts().values()) {
-      Facts facts = planContext.facts().get(host.name());
-      if (facts != null) {
-        check(
-            new HostCheck(findings, host.name(), "space"),
-            facts,
-            needed(planContext, host, facts, components));
-      }
+    for (Host host : planContext.reached()) {
+      Facts facts = planContext.facts(host);
+      check(
+          new HostCheck(findings, host.name(), "space"),
+          facts,
+          needed(planContext, host, facts, components));
     }
   }
 

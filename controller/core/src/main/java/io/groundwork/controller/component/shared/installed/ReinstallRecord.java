@@ -58,11 +58,6 @@ public record ReinstallRecord(
    */
   public record Round(int number, List<String> pending, boolean abandoned) {}
 
-  /** Creates the record of a first round. */
-  public ReinstallRecord(long serial, Map<String, HostProgress> hosts, @Nullable String lockOut) {
-    this(FORMAT, serial, hosts, lockOut, FIRST);
-  }
-
   /** Returns the newest copy in the facts. Ends the run with a refusal if one cannot be read. */
   public static ReinstallRecord newest(
       Map<String, Facts> facts, Function<Event.Failed, RuntimeException> refuse) {

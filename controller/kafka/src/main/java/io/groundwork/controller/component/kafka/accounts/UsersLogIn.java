@@ -11,7 +11,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.KafkaGate;
+import io.groundwork.controller.component.kafka.cluster.SingleBrokerGate;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
 import io.groundwork.controller.report.Format;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * @param passwords by user
  */
 public record UsersLogIn(Brokers brokers, Broker broker, Map<String, String> passwords)
-    implements KafkaGate {
+    implements SingleBrokerGate {
   private static final int USERS = 8;
   private static final int LOGIN_MILLIS = 30_000;
 
@@ -66,16 +66,6 @@ public record UsersLogIn(Brokers brokers, Broker broker, Map<String, String> pas
   @Override
   public String name() {
     return "users log in";
-  }
-
-  @Override
-  public String host() {
-    return broker.name();
-  }
-
-  @Override
-  public Suspect suspect() {
-    return broker.suspect();
   }
 
   @Override

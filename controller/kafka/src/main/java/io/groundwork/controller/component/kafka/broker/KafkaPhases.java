@@ -6,7 +6,6 @@ import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.StartupProgress;
-import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.Phase;
@@ -26,6 +25,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MinInsyncReplicas;
 import io.groundwork.controller.component.kafka.cluster.OneController;
+import io.groundwork.controller.component.kafka.cluster.SingleBrokerGate;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.logins.ClusterLogins;
 import io.groundwork.controller.component.kafka.ownership.OwnershipGuard;
@@ -243,7 +243,7 @@ public final class KafkaPhases {
    * Passes when the port that a broker advertises accepts connections from the machines of all
    * other brokers.
    */
-  private record PortAnswersFromPeers(Brokers brokers, Broker broker) implements KafkaGate {
+  private record PortAnswersFromPeers(Brokers brokers, Broker broker) implements SingleBrokerGate {
     private static final int CONNECT_MILLIS = 3000;
 
     @Override
@@ -252,18 +252,8 @@ public final class KafkaPhases {
     }
 
     @Override
-    public String host() {
-      return broker.name();
-    }
-
-    @Override
     public List<String> probeHosts() {
       return List.of();
-    }
-
-    @Override
-    public Suspect suspect() {
-      return broker.suspect();
     }
 
     @Override

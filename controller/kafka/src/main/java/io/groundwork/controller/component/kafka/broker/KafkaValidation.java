@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.MemberIds;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.shared.setting.SettingRules;
@@ -19,10 +20,8 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.value.Version;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,7 +56,8 @@ public final class KafkaValidation {
     checkRestart(inventory, problems);
     KafkaPropertyValidation.check(inventory, settings);
     KafkaProperties.check(inventory, settings, h -> of(h).version(), h -> of(h).properties());
-    checkIds(inventory, problems);
+    MemberIds.checkUnique(
+        inventory, Broker.NAME, h -> of(h).id(), "each broker needs its own id", problems);
     if (inventory.with(Broker.NAME).stream().allMatch(h -> of(h).unsupported() == null)) {
       checkCluster(inventory, problems);
     }
@@ -179,24 +179,6 @@ public final class KafkaValidation {
     return chroot == null || CHROOT.matcher(chroot).matches()
         ? null
         : new Violation("'" + chroot + "' is not a valid chroot", "expected a path such as /kafka");
-  }
-
-  private static void checkIds(Inventory inventory, Problems problems) {
-    Map<Integer, String> seen = new HashMap<>();
-    for (Host host : inventory.with(Broker.NAME)) {
-      Integer id = of(host).id();
-      String[] place = {"hosts", host.name(), Broker.NAME, "id"};
-      if (id == null) {
-        continue;
-      }
-      String other = seen.putIfAbsent(id, host.name());
-      if (other != null) {
-        problems.error(
-            "kafka id " + id + " is already used by " + other,
-            "each broker needs its own id",
-            place);
-      }
-    }
   }
 
   private static void checkCluster(Inventory inventory, Problems problems) {

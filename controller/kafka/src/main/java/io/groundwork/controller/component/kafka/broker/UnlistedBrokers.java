@@ -56,9 +56,7 @@ public final class UnlistedBrokers {
     @Override
     public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
       Answer.AssignedPartitions state = ask(brokers, nodeQueries).orThrow();
-      Findings findings = new Findings();
-      UnlistedBrokers.check(brokers, state, findings);
-      return findings.all();
+      return Findings.of(findings -> UnlistedBrokers.check(brokers, state, findings)).all();
     }
   }
 

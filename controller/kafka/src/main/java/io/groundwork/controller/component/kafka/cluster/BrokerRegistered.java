@@ -9,21 +9,12 @@ import java.util.List;
  * Passes when the broker is registered under its own id, with the endpoint from the inventory, or
  * with the one that it still runs with.
  */
-public record BrokerRegistered(Brokers brokers, Broker broker) implements MetadataGate {
+public record BrokerRegistered(Brokers brokers, Broker broker)
+    implements SingleBrokerGate, MetadataGate {
 
   @Override
   public String name() {
     return "broker registered";
-  }
-
-  @Override
-  public String host() {
-    return broker.name();
-  }
-
-  @Override
-  public Suspect suspect() {
-    return broker.suspect();
   }
 
   @Override

@@ -140,10 +140,7 @@ public record Brokers(
     int members = planContext.inventory().with(quorum).size();
     long running =
         planContext.hostsWith(quorum).stream()
-            .filter(
-                host ->
-                    planContext.facts(host).listeners().stream()
-                        .anyMatch(each -> each.unit().equals(quorum + ".service")))
+            .filter(host -> planContext.facts(host).isListening(quorum + ".service"))
             .count();
     return members > 0 && running <= members / 2;
   }

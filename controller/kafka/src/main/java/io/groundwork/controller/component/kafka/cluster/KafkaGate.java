@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.controller.component.Gate;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -15,11 +14,6 @@ public interface KafkaGate extends Gate {
   @Override
   default String component() {
     return Broker.NAME;
-  }
-
-  @Override
-  default Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   /** Returns every reachable broker, or the gate's own suspect if it has one. */

@@ -52,7 +52,7 @@ public record Launch(
     if (protocol == null || (minimum != null && !isMinimum(minimum))) {
       return null;
     }
-    boolean listens = isListening(facts, unit);
+    boolean listens = facts.isListening(unit);
     return new Launch(
         Starter.GROUNDWORK,
         version,
@@ -74,10 +74,6 @@ public record Launch(
         isMinimum(minimum) ? Integer.parseInt(minimum) : 1,
         isListening,
         isListening);
-  }
-
-  static boolean isListening(Facts facts, String unit) {
-    return facts.listeners().stream().anyMatch(listener -> listener.unit().equals(unit));
   }
 
   /**

@@ -100,7 +100,7 @@ public record RunningProcess(
     Version version = former == null ? null : Version.tryParse(former.version());
     if (former != null && version != null) {
       return startedByOthers(
-          unit, version, former.propertiesWithWantedData(), Launch.isListening(facts, unit), facts);
+          unit, version, former.propertiesWithWantedData(), facts.isListening(unit), facts);
     }
     return new RunningProcess(
         unit, new InstalledMachine(facts).startedWith(unit, file), Launch.of(facts, unit), facts);
@@ -144,7 +144,7 @@ public record RunningProcess(
 
   /** Checks whether the process listens on any port now. */
   public boolean isListening() {
-    return isServing() || Launch.isListening(facts, unit);
+    return isServing() || facts.isListening(unit);
   }
 
   /** Checks whether it listens, and it is known how it was started. */

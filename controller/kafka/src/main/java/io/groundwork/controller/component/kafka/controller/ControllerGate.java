@@ -10,7 +10,6 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -32,11 +31,6 @@ interface ControllerGate extends Gate {
   @Override
   default String component() {
     return controllers().separate().isEmpty() ? Broker.NAME : Controllers.NAME;
-  }
-
-  @Override
-  default Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override

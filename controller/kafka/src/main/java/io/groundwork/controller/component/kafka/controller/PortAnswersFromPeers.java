@@ -10,7 +10,6 @@ import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.inventory.Host;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,11 +30,6 @@ record PortAnswersFromPeers(PlanContext planContext, Controller controller) impl
   @Override
   public String host() {
     return controller.name();
-  }
-
-  @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override

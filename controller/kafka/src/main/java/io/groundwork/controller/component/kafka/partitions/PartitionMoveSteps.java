@@ -77,11 +77,6 @@ public final class PartitionMoveSteps {
 
   public static final String UNIT = Broker.UNIT;
 
-  /** Returns the log directories of a host. */
-  public static List<String> data(Host host) {
-    return Broker.settings(host).logDirs();
-  }
-
   /** Returns the host names of the brokers, by id. */
   public Map<Integer, String> hosts() {
     Map<Integer, String> hosts = new TreeMap<>();

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.TextLines;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaStorage;
@@ -206,11 +207,7 @@ public record StorageFormat(String clusterId, String firstControllers) {
   }
 
   private static String line(String text, String key) {
-    return text.lines()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()).strip())
-        .findFirst()
-        .orElse("");
+    return TextLines.value(text, key).orElse("");
   }
 
   /** Returns what a controller's host needs before its directory is formatted. */

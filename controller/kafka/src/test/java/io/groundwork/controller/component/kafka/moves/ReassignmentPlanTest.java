@@ -121,7 +121,7 @@ class ReassignmentPlanTest {
             List.of(3),
             List.of(1),
             List.of(40L, 100L, 90L));
-    assertThat(moving.remainingBytes()).isEqualTo(60);
+    assertThat(moving.adding().stream().mapToLong(moving::remainingBytes).sum()).isEqualTo(60);
     Answer.Layout layout =
         new Answer.Layout(List.of(0, 1, 3), List.of(moving, partition(1, List.of(0), 7)));
     assertThat(PartitionMover.movesInProgress(layout))
