@@ -10,8 +10,8 @@ import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Marks tests that change the owner of real files, which only root may do. Every resource that is
- * applied on a {@code TempMachine} does so if it writes a file. For other users they are skipped.
+ * Marks tests whose subject is the real owner of a file, for which the noted owners of {@code
+ * FileOwners} do not suffice. For other users they are skipped.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,6 +1,5 @@
 package io.groundwork.agent.node;
 
-
 import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Reads and changes the machine that the agent runs on. Nothing is cached, since changes must be
  * based on the present state.
  */
-public final class LiveNode extends LiveView implements Node {
+public class LiveNode extends LiveView implements Node {
   private static final String NEW = ".groundwork-new";
   private static final Duration LABEL_LIMIT = Duration.ofSeconds(30);
 
@@ -41,15 +41,6 @@ public final class LiveNode extends LiveView implements Node {
    */
   public LiveNode(ArchiveFetcher fetcher, Function<NodeQuery<?>, Answer> queryHandler) {
     this(Path.of("/"), new SystemCommands(), ProcessSignals.SYSTEM, fetcher, queryHandler);
-  }
-
-  /** Creates a node without processes whose paths are all below a directory, for tests. */
-  public LiveNode(
-      Path root,
-      CommandRunner commands,
-      ArchiveFetcher fetcher,
-      Function<NodeQuery<?>, Answer> queryHandler) {
-    this(root, commands, (pid, signal) -> false, fetcher, queryHandler);
   }
 
   /** Creates a node whose paths are all below a directory. */

@@ -2,9 +2,9 @@ package io.groundwork.agent.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
-import io.groundwork.agent.node.LiveView;
+import io.groundwork.agent.node.FileOwners;
 import io.groundwork.agent.node.SystemCommands;
+import io.groundwork.agent.node.TempNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks whether a service that has no account yet could read a file of another installation. */
-@NeedsRoot
 class ReadAccessTest {
   @TempDir Path root;
 
@@ -35,8 +34,8 @@ class ReadAccessTest {
     Files.writeString(store, "secret");
     Files.setPosixFilePermissions(store, PosixFilePermissions.fromString(file));
     Files.setPosixFilePermissions(store.getParent(), PosixFilePermissions.fromString(directory));
-    Files.setAttribute(store, "unix:gid", group);
-    Files.setAttribute(store.getParent(), "unix:gid", group);
+    FileOwners.set(store, 0, group);
+    FileOwners.set(store.getParent(), 0, group);
 
     assertThat(access("/ssl/store.jks")).isEqualTo(expected(answer));
     assertThat(access("/ssl/missing")).isEqualTo(new FactAnswer.Absent());
@@ -50,13 +49,14 @@ class ReadAccessTest {
     Files.writeString(root.resolve("etc/passwd"), "root:x:0:0::/root:/bin/sh\n");
     Files.writeString(secrets.resolve("jaas.conf"), "secret");
     Files.setPosixFilePermissions(secrets.getParent(), PosixFilePermissions.fromString(directory));
-    Files.setAttribute(secrets.getParent(), "unix:gid", 500);
+    FileOwners.set(secrets.getParent(), 0, 500);
 
     assertThat(access("/etc/no-such-service/secrets/jaas.conf")).isEqualTo(expected(answer));
   }
 
   private FactAnswer access(String path) throws IOException {
-    return ReadAccess.read("no-such-service", path, root, new LiveView(root, new SystemCommands()));
+    return ReadAccess.read(
+        "no-such-service", path, root, TempNode.view(root, new SystemCommands()));
   }
 
   private static ReadAccess expected(String groups) {

@@ -8,7 +8,6 @@ import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that a service user cannot misdirect writes by root, for example with links placed in
  * directories that the user owns.
  */
-@NeedsRoot
 class LiveNodeTest {
   private static final int SERVICE = 4242;
 
@@ -32,7 +30,7 @@ class LiveNodeTest {
   @BeforeEach
   void setUp() throws IOException {
     node =
-        new LiveNode(
+        new TempNode(
             root,
             (limit, argv) -> {
               throw new AssertionError("not scripted: " + argv);
@@ -70,6 +68,7 @@ class LiveNodeTest {
   }
 
   @Test
+  @NeedsRoot
   void aServicesLinkInAPathIsRejected() throws IOException {
     Files.createSymbolicLink(at("/data/own/sub"), at("/etc"));
     assertThatThrownBy(() -> write("/data/own/sub/x", "1"))
@@ -84,6 +83,7 @@ class LiveNodeTest {
   }
 
   @Test
+  @NeedsRoot
   void nothingIsReadThroughAServicesLink() throws IOException {
     Files.createSymbolicLink(at("/data/own/log"), at("/etc/shadow"));
     Files.createSymbolicLink(at("/data/own/sub"), at("/etc"));
@@ -124,6 +124,7 @@ class LiveNodeTest {
   }
 
   @Test
+  @NeedsRoot
   void linksOfRootAreFollowedWhenWriting() throws IOException {
     Files.createDirectories(at("/big/opt"));
     Files.createSymbolicLink(at("/opt"), Path.of("big/../big/opt"));
@@ -176,6 +177,7 @@ class LiveNodeTest {
   }
 
   @Test
+  @NeedsRoot
   void setgidIsRejectedInAServicesDirectory() throws IOException {
     node.makeDirectory("/data/shared", 0, SERVICE, 02770);
     assertThat(node.stat("/data/shared").mode()).isEqualTo(02770);
@@ -225,8 +227,7 @@ class LiveNodeTest {
 
   private void setOwner(String path, int uid, String mode) throws IOException {
     Files.setPosixFilePermissions(at(path), PosixFilePermissions.fromString(mode));
-    Files.setAttribute(at(path), "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
-    Files.setAttribute(at(path), "unix:gid", uid, LinkOption.NOFOLLOW_LINKS);
+    FileOwners.set(at(path), uid, uid);
   }
 
   private void assertNothingLeft(String directory, String... but) throws IOException {

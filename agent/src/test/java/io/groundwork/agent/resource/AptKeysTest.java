@@ -3,10 +3,9 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
-import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.TempNode;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades a package from a repository whose downloaded key apt no longer accepts. */
-@NeedsRoot
 class AptKeysTest {
   private static final String URL = "https://m.example.net/deb/";
   private static final String KEY = "/etc/apt/keyrings/groundwork-kubernetes/key.asc";
@@ -42,7 +40,7 @@ class AptKeysTest {
   void createNode() throws IOException {
     machine = new TempMachine(root);
     node =
-        new LiveNode(
+        new TempNode(
             root, this::run, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""));
     addRepository(URL);
   }

@@ -2,10 +2,10 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveNode;
+import io.groundwork.agent.node.TempNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,6 @@ import net.jqwik.api.Provide;
  * Checks that no archive, however malformed, writes outside the target or leaves a partly unpacked
  * directory.
  */
-@NeedsRoot
 class ArchiveFuzzTest {
 
   /** Describes an archive entry to be generated. */
@@ -90,7 +89,7 @@ class ArchiveFuzzTest {
       Files.createDirectories(root.resolve("opt"));
       CommandRunner none = (limit, argv) -> new CommandResult(0, "");
       LiveNode node =
-          new LiveNode(
+          new TempNode(
               root,
               none,
               digest -> new ByteArrayInputStream(bytes),

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.resource.archive.ArchiveRecord;
 import io.groundwork.agent.resource.archive.ForeignFiles;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@NeedsRoot
 class ArchiveTest {
   @TempDir Path root;
   TempMachine machine;
@@ -48,7 +46,7 @@ class ArchiveTest {
     assertThat(mode("/opt/tool/1.0")).isEqualTo("rwxr-xr-x");
     assertThat(mode("/opt/tool/1.0/bin/run")).isEqualTo("rwxr-xr-x");
     assertThat(mode("/opt/tool/1.0/private")).isEqualTo("rw-r--r--");
-    assertThat(Files.getAttribute(machine.at("/opt/tool/1.0/bin/run"), "unix:uid")).isEqualTo(0);
+    assertThat(machine.view().stat("/opt/tool/1.0/bin/run").uid()).isEqualTo(0);
     assertThat((int) Files.getAttribute(machine.at("/opt/tool/1.0/bin/run"), "unix:mode") & 07000)
         .isZero();
   }

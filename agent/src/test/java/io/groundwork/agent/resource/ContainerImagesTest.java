@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
 import java.io.IOException;
@@ -32,7 +31,6 @@ class ContainerImagesTest {
   }
 
   @Test
-  @NeedsRoot
   void anImageThatTheNodeHasDeletedIsImportedAgain() throws IOException {
     apply();
     assertThat(images.observe(machine.view())).isEqualTo(Drift.NONE);
@@ -45,7 +43,6 @@ class ContainerImagesTest {
   }
 
   @Test
-  @NeedsRoot
   void aFileWithoutNamedImagesIsRefusedAndDeleted() throws IOException {
     byte[] unnamed = new Tarball().file("manifest.json", 0644, "[{\"RepoTags\":null}]").gzipped();
     for (byte[] bytes : List.of(new byte[] {1, 2, 3, 4}, unnamed)) {

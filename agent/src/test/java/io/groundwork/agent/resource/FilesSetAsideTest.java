@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.damage.DamagedFileSearch;
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.node.Node;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@NeedsRoot
 class FilesSetAsideTest {
   private static final String UNIT = "kafka.service";
   private static final List<Part> PARTS =

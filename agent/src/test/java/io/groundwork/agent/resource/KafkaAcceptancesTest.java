@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.engine.Converger;
 import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.resource.KafkaTopics.Route;
@@ -51,7 +50,6 @@ class KafkaAcceptancesTest {
   }
 
   @Test
-  @NeedsRoot
   void entriesThatTheInventoryDropsStayUsed() throws IOException {
     machine.topics.put(
         "orders", 1, Map.of("retention.ms", "86400000", "cleanup.policy", "delete,compact"));

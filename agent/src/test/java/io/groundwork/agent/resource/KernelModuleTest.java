@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.resource.files.SavedState;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@NeedsRoot
 class KernelModuleTest {
   @TempDir private Path root;
 

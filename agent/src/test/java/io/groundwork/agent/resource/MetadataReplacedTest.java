@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.Part;
@@ -15,7 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@NeedsRoot
 class MetadataReplacedTest {
   private static final Part LOG = new Part("/data/votes", "log", Content.METADATA);
   private static final MetadataReplaced METADATA =

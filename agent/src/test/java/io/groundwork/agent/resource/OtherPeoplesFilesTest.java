@@ -2,7 +2,6 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what a take-over and a hand-back do to files that are not the cluster's. */
-@NeedsRoot
 class OtherPeoplesFilesTest extends TakeoverFixture {
   /** Users as uid and gid: a stranger, the service, the former user, one of its group, staff. */
   private static final int[][] USERS = {

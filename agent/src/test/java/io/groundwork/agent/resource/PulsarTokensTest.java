@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the tokens with the means of Pulsar: the public key. */
-@NeedsRoot
 class PulsarTokensTest {
   private static final String PATH = "/etc/kubernetes/groundwork/pulsar-tokens.yaml";
 

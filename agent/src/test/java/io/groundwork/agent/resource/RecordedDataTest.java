@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataDirectory.Kind;
 import io.groundwork.agent.data.DataGuard;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records an export on a disk of its own, on a real file system with a made-up table of mounts. */
-@NeedsRoot
 class RecordedDataTest {
   private static final String EXPORT = "/srv/disk/share";
   private static final String DROP_IN =

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the records of a machine by those that commit bd64e11c wrote for the same resources. */
-@NeedsRoot
 class ReleasedRecordsTest {
   private static final Path SAMPLES = Path.of("src/test/resources/format-1");
   private static final String RECORDS = "/var/lib/groundwork";
@@ -91,6 +90,7 @@ class ReleasedRecordsTest {
   }
 
   @Test
+  @NeedsRoot // The frozen fingerprint includes the real owner.
   void anUnpackedArchiveIsRecognizedUntilItChanges() throws IOException {
     Archive archive = new Archive("/opt/tool/1.0", "tool-1.0.tgz", "sha512", "0a1b", 100, 1);
     RecordedResources.unpackTool(machine);

@@ -3,10 +3,9 @@ package io.groundwork.agent.resource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
-import io.groundwork.agent.node.LiveNode;
+import io.groundwork.agent.node.TempNode;
 import io.groundwork.agent.query.Answer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@NeedsRoot
 class ReplacedFileLabelTest {
   @ParameterizedTest
   @CsvSource({"net_conf_t, 1", "etc_t, 0", "unlabeled_t, 0"})
@@ -37,7 +35,7 @@ class ReplacedFileLabelTest {
               0, "system_u:object_r:" + type + ":s0\nunconfined_u:object_r:etc_t:s0\n");
         };
 
-    new LiveNode(
+    new TempNode(
             root, commands, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""))
         .write("/etc/hosts", "new".getBytes(UTF_8), 0, 0, 0644);
 

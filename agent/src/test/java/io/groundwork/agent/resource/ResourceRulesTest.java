@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.data.LogSegment;
@@ -296,7 +295,6 @@ class ResourceRulesTest {
   }
 
   @Test
-  @NeedsRoot
   void observingWritesNothingAndApplyingLeavesNoDriftOrTemporaryFiles() throws IOException {
     TempMachine machine = newMachine();
     for (Resource resource : resources()) {

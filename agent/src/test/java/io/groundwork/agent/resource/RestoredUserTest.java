@@ -9,6 +9,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveNode;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.SystemCommands;
+import io.groundwork.agent.node.TempNode;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.system.CheckedCommand;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The new system has given Kafka's ids to chrony. */
-@NeedsRoot
 class RestoredUserTest {
   private final RestoredUser kafka = new RestoredUser("kafka", "kafka", "/var/lib/kafka", 996, 994);
   private final List<String> units = new ArrayList<>();
@@ -35,7 +35,7 @@ class RestoredUserTest {
   void createMachine(@TempDir Path root) throws IOException {
     machine = new TempMachine(root);
     node =
-        new LiveNode(
+        new TempNode(
             root, this::run, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""));
     new RestoredUser("chrony", "chrony", "/var/lib/chrony", 996, 994).apply(node, Drift.NONE);
     for (String path : List.of("/usr/bin/chronyc", "/data/0.log")) {
@@ -67,6 +67,7 @@ class RestoredUserTest {
   }
 
   @Test
+  @NeedsRoot
   void theHolderMovesWithItsFilesAndTheDataStays() throws IOException {
     kafka.apply(node, kafka.observe(node));
 
@@ -98,6 +99,7 @@ class RestoredUserTest {
   }
 
   @Test
+  @NeedsRoot
   void aProgramKeepsItsCapabilities() throws IOException {
     assumeTrue(Files.exists(Path.of("/sbin/setcap")), "needs the package libcap2-bin");
     machine.put("/usr/sbin/getcap", "");

@@ -3,10 +3,10 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.LiveNode;
+import io.groundwork.agent.node.TempNode;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.resource.Packages.Wanted;
@@ -34,7 +34,7 @@ class RpmTest {
   @TempDir Path root;
 
   private LiveNode node(CommandRunner commands) {
-    return new LiveNode(
+    return new TempNode(
         root, commands, digest -> InputStream.nullInputStream(), query -> new Answer.Text(""));
   }
 
@@ -65,7 +65,6 @@ class RpmTest {
   }
 
   @Test
-  @NeedsRoot
   void anExpiredKeyIsFetchedAgainOnlyIfGroundworkHasImportedIt() throws IOException {
     LiveNode node =
         node(

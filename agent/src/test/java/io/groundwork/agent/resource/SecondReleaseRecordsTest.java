@@ -28,7 +28,7 @@ class SecondReleaseRecordsTest {
   }
 
   @Test
-  @NeedsRoot
+  @NeedsRoot // The frozen fingerprint includes the real owner.
   void theRecordOfAnArchiveTellsItsFilesFromOthers() throws IOException {
     Archive archive = new Archive("/opt/tool/1.0", "tool-1.0.tgz", "sha512", "0a1b", 100, 1);
     RecordedResources.unpackTool(machine);

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Takes over a broker that is a program of Supervisor. */
-@NeedsRoot
 class SupervisorTakeoverTest extends TakeoverFixture {
   private static final String MARK = "; Groundwork runs kafka.service instead: ";
 

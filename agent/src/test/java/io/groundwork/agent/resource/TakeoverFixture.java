@@ -1,20 +1,21 @@
 package io.groundwork.agent.resource;
 
-import java.lang.reflect.InvocationHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.engine.DriftDetector;
 import io.groundwork.agent.engine.Outcome;
 import io.groundwork.agent.former.FormerStarter;
+import io.groundwork.agent.node.FileOwners;
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.takeover.TakeoverRecord;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,8 +153,10 @@ public abstract class TakeoverFixture {
                 Node.class.getClassLoader(),
                 new Class<?>[] {Node.class},
                 (proxy, method, arguments) -> {
-                  if (method.isDefault()) { return InvocationHandler.invokeDefault(proxy, method, arguments); }
-if (writing.contains(method.getName()) && left[0]-- <= 0) {
+                  if (method.isDefault()) {
+                    return InvocationHandler.invokeDefault(proxy, method, arguments);
+                  }
+                  if (writing.contains(method.getName()) && left[0]-- <= 0) {
                     throw new Killed();
                   }
                   if (method.getName().equals("rename")
@@ -193,11 +196,9 @@ if (writing.contains(method.getName()) && left[0]-- <= 0) {
               Files.isSymbolicLink(path)
                   ? "-> " + Files.readSymbolicLink(path)
                   : Files.isRegularFile(path) ? Files.readString(path) : "";
+          PathStatus status = FileOwners.stat(path);
           files.put(
-              name,
-              new TreeMap<>(
-                      Files.readAttributes(path, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS))
-                  + content);
+              name, List.of(status.kind(), status.mode(), status.uid(), status.gid()) + content);
         }
       }
     }

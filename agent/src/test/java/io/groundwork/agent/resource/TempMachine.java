@@ -10,6 +10,7 @@ import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.Node.ArchiveFetcher;
 import io.groundwork.agent.node.ProcessSignals.Signal;
 import io.groundwork.agent.node.SystemCommands;
+import io.groundwork.agent.node.TempNode;
 import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
@@ -118,7 +119,7 @@ public final class TempMachine implements CommandRunner {
   private int looks;
 
   public LiveView view() {
-    return new LiveView(root, this).withQueries(this::change);
+    return TempNode.view(root, this).withQueries(this::change);
   }
 
   public LiveNode node() {
@@ -130,7 +131,7 @@ public final class TempMachine implements CommandRunner {
           }
           return new ByteArrayInputStream(tarball);
         };
-    return new LiveNode(root, this, this::signal, fetcher, this::change);
+    return new TempNode(root, this, this::signal, fetcher, this::change);
   }
 
   private boolean signal(int pid, Signal signal) {
@@ -278,13 +279,7 @@ public final class TempMachine implements CommandRunner {
         Files.deleteIfExists(at("/sys/module/" + argv.get(2) + "/initstate"));
         yield new CommandResult(0, "");
       }
-      case "rm", "rmdir", "mv", "cp", "chown", "chmod" -> {
-        List<String> inside = new ArrayList<>(argv);
-        for (int i = inside.indexOf("--") + 1; i < inside.size(); i++) {
-          inside.set(i, root + inside.get(i));
-        }
-        yield new SystemCommands().run(limit, inside);
-      }
+      case "rm", "rmdir", "mv", "cp", "chown", "chmod" -> FileCommands.run(root, limit, argv);
       case "touch" -> {
         put(argv.get(1), "");
         yield new CommandResult(0, "");

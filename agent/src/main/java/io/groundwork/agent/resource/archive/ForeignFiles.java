@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource.archive;
 
-
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.node.NodeView.TreeFile;

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.former.FormerStarter;
 import io.groundwork.agent.resource.FakeFormerBroker;
 import io.groundwork.agent.resource.HandBack;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Takes a simulated broker over on a real file system, and hands it back. */
-@NeedsRoot
 class TakeoverTest extends TakeoverFixture {
   @ParameterizedTest
   @EnumSource(Layout.class)

@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans and writes /etc/hosts for node1 at 10.77.0.11, in a temporary directory. */
 class CanonicalNameTest {
-  private static final String NEEDS_ROOT = "only root can change the owner of a file";
   private static final String SETTING = "/hosts/node1/baseline/canonical_name";
   private static final String LOOPBACK = "127.0.0.1 localhost localhost.localdomain\n";
   private static final String DNS = "10.77.0.11      STREAM k1.site.test\n10.77.0.11      DGRAM\n";
@@ -53,8 +51,23 @@ class CanonicalNameTest {
               lookups++;
               return new CommandResult(0, DNS);
             },
+            (pid, signal) -> false,
             digest -> InputStream.nullInputStream(),
-            query -> new Answer.Text(""));
+            query -> new Answer.Text("")) {
+          // Everything belongs to the user of the test, who need not be root.
+          private final PathStatus own = stat("/etc");
+
+          @Override
+          public void write(String path, byte[] content, int uid, int gid, int mode)
+              throws IOException {
+            super.write(path, content, own.uid(), own.gid(), mode);
+          }
+
+          @Override
+          public void makeDirectory(String path, int uid, int gid, int mode) throws IOException {
+            super.makeDirectory(path, own.uid(), own.gid(), mode);
+          }
+        };
   }
 
   private HostsFile plan() throws IOException {
@@ -93,7 +106,6 @@ class CanonicalNameTest {
     "k1, 127.0.0.1 localhost k1, k1 node1",
     "localhost.localdomain, '', node1"
   })
-  @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = NEEDS_ROOT)
   void aNewHostKeepsItsName(String hostname, String line, String expected) throws IOException {
     machine(hostname, line);
 
@@ -108,7 +120,6 @@ class CanonicalNameTest {
     "k1, '', k1.site.test node1 k1",
     "localhost.localdomain, '', node1"
   })
-  @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = NEEDS_ROOT)
   void aNameThatAnEarlierReleaseChangedComesBackOnlyOnRequest(
       String hostname, String line, String expected) throws IOException {
     machine(hostname, line);
@@ -139,7 +150,6 @@ class CanonicalNameTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = NEEDS_ROOT)
   void theNameOfAnotherInterfaceKeepsItsAddress() throws IOException {
     machine("k1", "10.88.0.11 k1.site.test k1");
     cluster.facts("node1").addresses("10.77.0.11", "10.88.0.11");

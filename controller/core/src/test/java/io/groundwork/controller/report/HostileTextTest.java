@@ -93,8 +93,7 @@ class HostileTextTest {
             new RunState(() -> 0),
             NO_WRAPPING,
             24);
-    try (Report report =
-        new Report(List.of(view), end -> Optional.empty(), 3, System.nanoTime())) {
+    try (Report report = new Report(List.of(view), end -> Optional.empty(), 3, System.nanoTime())) {
       for (Class<?> type : EventTypes.all()) {
         if (!LOCAL.contains(type)) {
           report.add((Event) filler.fill(type));
