@@ -41,6 +41,16 @@ class VersionChangeTest {
   }
 
   @Test
+  void aProtocolThatWasUsedIsNotLowered() {
+    HOSTS.forEach(host -> running(host, "3.9.1", ""));
+    cluster.set("/components/kafka/properties/inter.broker.protocol.version", "'3.5'");
+
+    assertThat(errors())
+        .isNotEmpty()
+        .allMatch(error -> error.contains("but the inventory sets 3.5"));
+  }
+
+  @Test
   void anInterruptedFirstRoundIsContinued() {
     running("node1", "3.9.1", "3.5");
     running("node2", "3.5.2", "");

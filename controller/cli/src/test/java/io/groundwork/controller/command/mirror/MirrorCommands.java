@@ -1,8 +1,10 @@
 package io.groundwork.controller.command.mirror;
 
 import io.groundwork.agent.mirror.MirrorRecord.Failover.Kind;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.Operation;
@@ -40,10 +42,14 @@ abstract class MirrorCommands {
     FakeSession old = new FakeSession("old1", scenario.journal);
     old.facts = new FactsBuilder("old1", "10.78.0.11");
     scenario.nodes.put("old1", old);
-    scenario.nodes.values().forEach(node -> node.answers = clusters::answer);
+    scenario.nodes.values().forEach(node -> node.answers = this::answer);
     scenario.run(operation);
     output = scenario.events.toString();
     return scenario.exit();
+  }
+
+  Answer answer(NodeQuery<?> query) {
+    return clusters.answer(query);
   }
 
   int failOver(Kind kind) {

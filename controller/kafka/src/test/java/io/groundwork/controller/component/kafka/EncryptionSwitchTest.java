@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
@@ -10,12 +11,17 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
+import io.groundwork.controller.fixture.ConditionBuilder;
+import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,5 +194,36 @@ class EncryptionSwitchTest {
         .contains(",OFFICE://node1.example.com:9097")
         .contains("OFFICE:SASL_SSL")
         .contains("listener.name.office.sasl.enabled.mechanisms=SCRAM-SHA-512");
+  }
+
+  @Test
+  void thePlainPortStaysOpenWhileAClientOnAnotherHostUsesIt() {
+    PlanContextBuilder cluster = secure(Kafka4Install.complete(), "required");
+    Condition seen =
+        new ConditionBuilder("node1", "10.77.0.11", Map.of())
+            .client(9092, "10.77.0.12", 1)
+            .client(9094, "10.9.0.6", 1)
+            .client(9092, "10.9.0.7", 2)
+            .build();
+    Findings findings = new Findings();
+
+    UnencryptedClients.check(cluster.planContext(), Map.of("node1", seen), findings);
+
+    assertThat(FindingText.errors(findings.all()))
+        .map(Finding::seen)
+        .containsExactly("clients still use port 9092 without TLS: 10.9.0.7 (2)");
+  }
+
+  @Test
+  void anEncryptedClusterGetsNoSecondCertificateAuthority() {
+    PlanContextBuilder cluster = secure(Kafka4Install.complete(), "required");
+    new Kafka4Install(cluster).complete("node1", "node2", "node3");
+    Path other = folder.resolve("other");
+    cluster.set("/components/security/authority", other.toString());
+
+    assertThat(FindingText.errors(cluster.preflight("security")))
+        .map(Finding::seen)
+        .anyMatch(seen -> seen.endsWith("there is none in " + other));
+    assertThat(other).doesNotExist();
   }
 }

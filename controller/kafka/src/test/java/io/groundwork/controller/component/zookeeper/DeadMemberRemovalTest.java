@@ -117,6 +117,14 @@ class DeadMemberRemovalTest {
     assertThat(checkRemoval(5)).isInstanceOf(Verdict.NotYet.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, node1 is the only member", "2, may be only on the disk of node2"})
+  void anEnsembleOfOneOrTwoNeverDoesWithoutAMember(int members, String why) {
+    inventory(members);
+
+    assertThat(checkRemoval(members)).isInstanceOf(Verdict.Never.class).asString().contains(why);
+  }
+
   private Verdict checkRemoval(int members) {
     return new ZooKeeperComponent()
         .recovery(cluster.inventory(), others(members), deadHost(members))

@@ -182,6 +182,17 @@ class ZooKeeperEditTest {
     assertThat(restarting()).singleElement().asString().contains("/data/new has no snapshot");
   }
 
+  @Test
+  void anEarlierCopyOfTheSnapshotsDoesNotFitTheLogOfAServingMember() {
+    cluster =
+        running(PlanContextBuilder.nodes(3).set(LOG_DIR, "/data/log"))
+            .set("/components/zookeeper/data_dir", "/data/new");
+    directories.put("/data/log/version-2", "log.9");
+    directories.put("/data/new/version-2", "snapshot.5");
+
+    assertThat(restarting()).singleElement().asString().contains("are from different times");
+  }
+
   private void stopAll() {
     cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -121,6 +122,43 @@ class DeadBrokerRemovalTest {
 
     assertThat(PartitionMoveSteps.without(others(), known).orElseThrow().names())
         .containsEntry(3, "node4");
+  }
+
+  private void partition(String inSync) {
+    znodes.put("/kafka/brokers/topics/t", "{\"partitions\":{\"0\":[3,0,1]}}");
+    znodes.put("/kafka/brokers/topics/t/partitions/0/state", "{\"isr\":" + inSync + "}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {"[0,1];", "[3];", "[0]; out-of-sync replicas on other brokers"})
+  void theOthersAreHealthyIfTheyRunAndLackOnlyWhatTheDeadBrokerHas(String inSync, String why) {
+    partition(inSync);
+    List<Gate> gates = recovery(cluster.host("node4")).othersHealthyGates();
+    assertReason(gates, why);
+
+    znodes.remove("/kafka/brokers/ids/2");
+    assertReason(gates, "is not registered");
+  }
+
+  @Test
+  void aDamagedReplicaIsTheOnlyCopyUnlessAServingBrokerIsKnownToBeInSync() {
+    partition("[3,0]");
+    MemberRecovery recovery = recovery(cluster.host("node4"));
+    List<DamagedFiles.Part> parts =
+        List.of(new DamagedFiles.Part("/data", "t-0", DamagedFiles.Content.REPLICA));
+    assertThat(recovery.soleCopies(parts, Facts.NONE, nodeQueries)).isEmpty();
+    assertThat(
+            recovery.soleCopies(
+                parts, Facts.NONE, (host, query) -> new Answer.Failure("timed out", false)))
+        .singleElement()
+        .matches(copy -> copy.name() == null, "cannot be given up");
+
+    znodes.remove("/kafka/brokers/ids/0");
+    assertThat(recovery.soleCopies(parts, Facts.NONE, nodeQueries))
+        .map(MemberRecovery.SoleCopy::name)
+        .containsExactly("t");
   }
 
   private void assertReason(List<Gate> gates, String why) {

@@ -5,6 +5,7 @@ import static io.groundwork.controller.fixture.Kafka4Install.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.Unit;
@@ -15,6 +16,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.Verdict.Never;
 import io.groundwork.controller.component.Verdict.NotYet;
 import io.groundwork.controller.component.Verdict.Pass;
+import io.groundwork.controller.component.kafka.broker.KafkaMemberRecovery;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.fixture.AdoptedKraft;
 import io.groundwork.controller.fixture.FakeQuorum;
@@ -208,6 +210,24 @@ class CombinedControllersTest {
     quorum.voter(3, 60_000);
     assertThat(check(recovery.deregisteredGates(), "controllers without"))
         .isInstanceOf(NotYet.class);
+  }
+
+  @Test
+  void theMetadataOfTheOnlyVoterAreNeverGivenUp() {
+    MemberRecovery broker =
+        KafkaMemberRecovery.of(
+            cluster.inventory(), cluster.planContextWithout("node1"), cluster.host("node1"));
+    MemberRecovery alone = new CombinedRecovery(broker, cluster.host("node1"), null);
+    DamagedFiles.Part log =
+        new DamagedFiles.Part("/data/kafka", "__cluster_metadata-0", DamagedFiles.Content.METADATA);
+
+    assertThat(check(alone.repairGates(), "controllers without")).isInstanceOf(Verdict.Never.class);
+    assertThat(check(alone.removalGates(), "controllers without"))
+        .isInstanceOf(Verdict.Never.class);
+    assertThat(alone.soleData(quorum)).isPresent();
+    assertThat(alone.soleCopies(List.of(log), cluster.gathered("node1"), quorum))
+        .map(MemberRecovery.SoleCopy::part)
+        .containsExactly(log);
   }
 
   @Test

@@ -209,6 +209,8 @@ class MigrationGatesTest {
         .contains("2 records behind");
     znodes = new ZooKeeperProgress(700L, "");
     assertThat(check("ZooKeeper up to date")).isInstanceOf(Verdict.Pass.class);
+    log = new LogState(State.FINISHED, 700);
+    assertThat(check("ZooKeeper up to date")).isInstanceOf(Verdict.Never.class);
   }
 
   @Test
