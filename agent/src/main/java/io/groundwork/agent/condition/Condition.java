@@ -161,12 +161,22 @@ public record Condition(
    *
    * @param address address of the node in the inventory
    * @param names host names to look up, in addition to the node's own
+   * @param optionalNames those among them that need no name server, since they go into /etc/hosts
    * @param dataDirectories directories for data, existing or not
    * @param measuresDisks whether to measure the disk speed there by writing for some hundred
    *     milliseconds
    */
   public record ConditionRequest(
-      String address, List<String> names, List<String> dataDirectories, boolean measuresDisks) {
+      String address,
+      List<String> names,
+      List<String> optionalNames,
+      List<String> dataDirectories,
+      boolean measuresDisks) {
+
+    public ConditionRequest(
+        String address, List<String> names, List<String> dataDirectories, boolean measuresDisks) {
+      this(address, names, List.of(), dataDirectories, measuresDisks);
+    }
 
     public ConditionRequest {
       names = List.copyOf(names);

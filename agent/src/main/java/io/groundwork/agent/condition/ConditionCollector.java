@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Determines the condition of a node for preflight checks. Leaves nothing on the node. */
@@ -68,15 +69,12 @@ public final class ConditionCollector {
     NameLookups.Pending reverse = NameLookups.startReverseLookup(conditionRequest.address());
     NameLookups.Pending stranger = NameLookups.startLookup(STRANGER);
     Condition seen = collectWithoutLookups(conditionRequest);
-    List<Lookup> found = new ArrayList<>();
-    for (NameLookups.Pending name : names) {
-      found.add(name.await());
-    }
+    Lookup nonexistent = stranger.await(NameLookups.SLOW_MILLIS);
     return new Condition(
-        own.await(),
-        found,
-        reverse.await(),
-        stranger.await(),
+        own.await(NameLookups.LIMIT_MILLIS),
+        NameLookups.await(names, Set.copyOf(conditionRequest.optionalNames()), nonexistent),
+        reverse.await(nonexistent.answered() ? NameLookups.LIMIT_MILLIS : 0),
+        nonexistent,
         seen.libc(),
         seen.mac(),
         seen.productId(),

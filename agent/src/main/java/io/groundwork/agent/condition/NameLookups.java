@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -21,13 +22,16 @@ final class NameLookups {
   /** A lookup that takes longer would block programs in any case, so its result does not matter. */
   static final long LIMIT_MILLIS = 2500;
 
+  /** A name server that takes longer gets a warning, however long it takes. */
+  static final long SLOW_MILLIS = 1000;
+
   /** A lookup in progress. */
   static final class Pending {
     private final String name;
     private final long began = System.nanoTime();
     private final FutureTask<Lookup> task;
 
-    private Pending(String name, Callable<List<String>> ask) {
+    Pending(String name, Callable<List<String>> ask) {
       this.name = name;
       this.task =
           new FutureTask<>(
@@ -43,9 +47,9 @@ final class NameLookups {
     }
 
     /** Returns the result, or that there was none in time. */
-    Lookup await() throws IOException {
+    Lookup await(long limitMillis) throws IOException {
       try {
-        long left = Math.max(1, LIMIT_MILLIS - millis());
+        long left = Math.max(1, limitMillis - millis());
         return task.get(left, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
         return new Lookup(name, List.of(), millis(), false);
@@ -56,6 +60,17 @@ final class NameLookups {
         throw new IOException("interrupted while " + name + " was looked up", e);
       }
     }
+  }
+
+  /** Waits for lookups. Behind a slow name server, those of optional names are given up. */
+  static List<Lookup> await(List<Pending> lookups, Set<String> optionalNames, Lookup nonexistent)
+      throws IOException {
+    List<Lookup> found = new ArrayList<>();
+    for (Pending each : lookups) {
+      boolean isAwaited = nonexistent.answered() || !optionalNames.contains(each.name);
+      found.add(each.await(isAwaited ? LIMIT_MILLIS : 0));
+    }
+    return found;
   }
 
   /** Starts the lookup of a name. An address is returned as it is. */

@@ -163,7 +163,7 @@ class PreflightChecksTest {
     assertThat(findings())
         .containsExactly(
             "M node1 own-name: node1 does not resolve within 2500 ms",
-            "W node1 resolver: the lookup of a name that does not exist takes 2500 ms");
+            "W node1 resolver: the lookup of a name that does not exist takes more than 2500 ms");
   }
 
   @Test

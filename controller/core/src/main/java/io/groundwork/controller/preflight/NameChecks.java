@@ -172,7 +172,10 @@ final class NameChecks {
   private static void resolver(HostCheck check, Lookup stranger) {
     if (!stranger.answered() || stranger.millis() > SLOW_MILLIS) {
       check.warning(
-          "the lookup of a name that does not exist takes " + stranger.millis() + " ms",
+          "the lookup of a name that does not exist takes "
+              + (stranger.answered() ? "" : "more than ")
+              + stranger.millis()
+              + " ms",
           "a name server does not answer: each lookup of a name that is not in /etc/hosts waits",
           "In /etc/resolv.conf, set name servers that answer, and remove those that do not.");
     } else if (!stranger.addresses().isEmpty()) {

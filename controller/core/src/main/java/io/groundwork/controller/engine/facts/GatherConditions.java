@@ -87,9 +87,14 @@ public final class GatherConditions {
             .map(each -> IpAddresses.isLiteral(each.address()) ? each.name() : each.address())
             .distinct()
             .toList();
+    List<String> optionalNames =
+        planContext.inventory().hosts().values().stream()
+            .filter(each -> IpAddresses.isLiteral(each.address()))
+            .map(Host::name)
+            .toList();
     Session session = context.sessionPool().session(host.name());
     ConditionRequest conditionRequest =
-        new ConditionRequest(host.address(), names, places, measuresDisks);
+        new ConditionRequest(host.address(), names, optionalNames, places, measuresDisks);
     return context.measure(
         host.name(),
         Kind.LOOK,
