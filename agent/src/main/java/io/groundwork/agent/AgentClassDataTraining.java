@@ -1,5 +1,6 @@
 package io.groundwork.agent;
 
+import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.query.NodeQuery;
@@ -77,6 +78,8 @@ final class AgentClassDataTraining {
             List.of(
                 new PathState("/etc/hostname"),
                 FileLines.all("/etc/hosts"),
+                new FactRequest.MachineNames(false),
+                new FactRequest.RecordOfData(),
                 new PathState("/nonexistent/groundwork"))));
     to.send(3, new Request.Lock("training"));
     to.send(4, observeAll());

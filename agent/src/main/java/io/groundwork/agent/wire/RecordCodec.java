@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * than the few calls of a run.
  */
 final class RecordCodec implements Codec {
+  /** Null in every run. Reading the first annotation would take a tenth of an agent's start. */
+  private static final Set<String> USUALLY_NULL = Set.of("Locked.whyUnwritable", "Outcome.error");
+
   private final Class<?> type;
   private final RecordComponent[] components;
   private final Method[] accessors;
@@ -92,7 +96,9 @@ final class RecordCodec implements Codec {
    * that is slow.
    */
   private void requireAllowed(int index, @Nullable Object part) throws ProtocolException {
-    if (part == null && !components[index].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+    if (part == null
+        && !USUALLY_NULL.contains(type.getSimpleName() + "." + components[index].getName())
+        && !components[index].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
       throw new ProtocolException(type.getSimpleName() + " has no " + components[index].getName());
     }
   }

@@ -53,6 +53,7 @@ public final class QueryHandler implements AutoCloseable {
 
   private final ClientLogRelay clientLog = new ClientLogRelay();
   private final ProbeProcess probe;
+  private final HostDownloader downloader;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
   private final DecompressingProbes decompressing;
   private final NfsMounts mounts = new NfsMounts(Path.of("/run"), new SystemCommands());
@@ -63,6 +64,14 @@ public final class QueryHandler implements AutoCloseable {
   public QueryHandler(Path probe, HostDownloader downloader) {
     this.probe = new ProbeProcess(probe, clientLog);
     this.decompressing = new DecompressingProbes(probe, clientLog);
+    this.downloader = downloader;
+  }
+
+  /** Linking the handlers takes a tenth of an agent's start, so it waits for the first query. */
+  private synchronized void registerHandlers() {
+    if (!handlers.isEmpty()) {
+      return;
+    }
     on(NodeQuery.Connect.class, q -> SocketQueries.connect(q));
     on(PortResults.Query.class, q -> PortTests.answer(q));
     on(
@@ -132,6 +141,7 @@ public final class QueryHandler implements AutoCloseable {
 
   /** Returns the answer; a {@link Answer.Failure} if the query failed. */
   public Answer answer(NodeQuery<?> query) {
+    registerHandlers();
     for (Map.Entry<Class<?>, Function<NodeQuery<?>, Answer>> each : handlers.entrySet()) {
       if (each.getKey().isInstance(query)) {
         return each.getValue().apply(query);

@@ -1,12 +1,12 @@
 package io.groundwork.agent.resource.system;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Renders the text of /etc/hosts with the block of Groundwork. Names in the block are removed from
@@ -23,7 +23,7 @@ public final class HostsText {
       "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n";
 
   private final Map<String, List<String>> entries;
-  private final Set<String> blockNames = new TreeSet<>();
+  private final Set<String> blockNames = new HashSet<>();
   private final List<ReplacedHostsLines.Taken> replacedLines = new ArrayList<>();
   private final StringBuilder out = new StringBuilder();
   private boolean written;
