@@ -210,6 +210,7 @@
             <executions>
               <execution>
                 <id>report</id>
+                <phase>verify</phase>
                 <goals><goal>report-aggregate</goal></goals>
                 <configuration>
                   <excludes><exclude>**/Jte*Generated*</exclude></excludes>
