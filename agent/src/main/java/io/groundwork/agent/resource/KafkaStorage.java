@@ -84,7 +84,8 @@ public record KafkaStorage(
     argv.addAll(List.of("/sbin/runuser", "-u", user, "--", java));
     argv.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     argv.addAll(List.of("-cp", libraries, "kafka.tools.StorageTool", "format"));
-    argv.addAll(List.of("--ignore-formatted", "--cluster-id", clusterId, "--config", config));
+    // An id from ZooKeeper may begin with a dash, and would pass for an option.
+    argv.addAll(List.of("--ignore-formatted", "--cluster-id=" + clusterId, "--config", config));
     argv.addAll(options);
     node.run(LIMIT, argv).orThrow("Kafka's storage tool failed");
   }

@@ -287,7 +287,7 @@ public final class TempMachine implements CommandRunner {
       case "sync" ->
           argv.size() == 1 ? new CommandResult(0, "") : new SystemCommands().run(limit, argv);
       case "/sbin/runuser" -> {
-        String cluster = argv.get(argv.indexOf("--cluster-id") + 1);
+        String cluster = argv.get(argv.indexOf("--config") - 1).substring("--cluster-id=".length());
         put("/var/lib/kafka/meta.properties", "cluster.id=" + cluster + "\ndirectory.id=d1\n");
         yield new CommandResult(0, "");
       }
