@@ -76,6 +76,7 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
     PlanContext withArchives =
         rebuilt.isEmpty() ? hosts : new Preflight(context).withOthersUnreachable(hosts.facts());
     describe(context, restore);
+    restore.versionWarning().ifPresent(context::report);
     if (!options.dryRun()) {
       review.confirm(
           options.consent(),

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores etcd on the control planes cp1 and cp2, beside the worker w1. */
 class EtcdRestoreOperationTest {
@@ -168,10 +170,24 @@ class EtcdRestoreOperationTest {
     assertRefused(3, "its CA is not that of cp1");
   }
 
-  @Test
-  void anotherVersionIsRefused() {
-    present.put("cp2", files("cp2", "ours", "1.35.0"));
-    assertRefused(3, "the backup is of Kubernetes 1.34.3, but cp2 has 1.35.0");
+  @ParameterizedTest
+  @ValueSource(strings = {"1.33.9", "1.36.0"})
+  void aVersionThatCannotReadTheBackupIsRefused(String installed) {
+    present.put("cp2", files("cp2", "ours", installed));
+
+    assertRefused(3, "the backup is of Kubernetes 1.34.3, but cp2 has " + installed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.33.4", "1.34.1"})
+  void aBackupFromBeforeTheLastUpgradeIsRestoredUnderTheInstalledVersion(String former) {
+    saved.replaceAll((host, files) -> files(host, "ours", former));
+
+    restore();
+
+    assertThat(changes).contains("ReplaceData cp1", "ReplaceData cp2");
+    assertThat(scenario.events(Event.Finding.class))
+        .anyMatch(each -> each.action().endsWith("cp1: kubeadm upgrade apply v1.34.3"));
   }
 
   @Test

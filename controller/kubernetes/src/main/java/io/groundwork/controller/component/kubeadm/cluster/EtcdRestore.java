@@ -10,6 +10,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
@@ -102,6 +103,11 @@ public record EtcdRestore(
    */
   public Optional<Refusal> refusal(String cluster) {
     return new EtcdRestoreChecks(this).refusal(cluster);
+  }
+
+  /** Returns what is left to do after the restore of a backup from before an upgrade. */
+  public Optional<Finding> versionWarning() {
+    return new EtcdRestoreChecks(this).versionWarning();
   }
 
   static Optional<String> tag(StaticPodManifest manifest) {

@@ -4,8 +4,10 @@ import io.groundwork.agent.query.EtcdAnswer.NodeFiles;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.Refusal;
+import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +15,8 @@ import java.util.Optional;
  * Compares a backup of etcd with the machines: their cluster, their addresses and their version.
  */
 record EtcdRestoreChecks(EtcdRestore restore) {
+  private static final String UNKNOWN = "an unknown version";
+
   /**
    * A lone control plane may have another CA, because an install creates a new cluster on a new
    * system.
@@ -61,13 +65,12 @@ record EtcdRestoreChecks(EtcdRestore restore) {
    * release.
    */
   private Optional<Refusal> otherVersion() {
-    List<String> versions =
-        restore.saved().values().stream().map(EtcdRestoreChecks::version).distinct().toList();
+    List<String> versions = savedVersions();
     for (KubeNode node : restore.controlPlanes()) {
       boolean isRebuilt = restore.rebuilt().contains(node);
       String version =
           isRebuilt ? node.settings().version().text() : version(restore.present(node));
-      if (!versions.contains(version)) {
+      if (!versions.contains(version) && !(restore.rebuilt().isEmpty() && canRead(version))) {
         return refuse(
             "the backup is of Kubernetes "
                 + String.join(" and ", versions)
@@ -79,10 +82,50 @@ record EtcdRestoreChecks(EtcdRestore restore) {
                 ? "Set components.kubeadm.version to "
                     + versions.get(0)
                     + ", restore, and upgrade afterwards."
-                : "Use a backup of this version. Or give all nodes a new system, and restore with the inventory from the backup.");
+                : canRead(version)
+                    ? "Leave the new systems out of the inventory, and switch them off. Run the command again, then put them back and run install."
+                    : "Use a backup of this minor version or of the one before. Or give all nodes a new system, and restore with the inventory from the backup.");
       }
     }
     return Optional.empty();
+  }
+
+  private List<String> savedVersions() {
+    return restore.saved().values().stream().map(EtcdRestoreChecks::version).distinct().toList();
+  }
+
+  /** An API server reads the objects of the minor version before its own, as in every upgrade. */
+  private boolean canRead(String installed) {
+    return !installed.equals(UNKNOWN)
+        && savedVersions().stream()
+            .allMatch(
+                saved ->
+                    !saved.equals(UNKNOWN)
+                        && List.of(0, 1)
+                            .contains(
+                                Version.parse(installed).number(1)
+                                    - Version.parse(saved).number(1)));
+  }
+
+  /** Warns of a backup that passes these checks with another version than the installed one. */
+  Optional<Finding> versionWarning() {
+    KubeNode first = restore.controlPlanes().get(0);
+    String installed = version(restore.present(first));
+    return !restore.rebuilt().isEmpty() || savedVersions().contains(installed)
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                first.name(),
+                "restore-etcd",
+                "the backup is of Kubernetes "
+                    + String.join(" and ", savedVersions())
+                    + ", and the nodes keep "
+                    + installed,
+                "kube-proxy, CoreDNS and kubeadm's configuration go back to the backup's version, whose images the nodes need",
+                "Afterwards, run as root on "
+                    + first.name()
+                    + ": kubeadm upgrade apply v"
+                    + installed));
   }
 
   private static Optional<Refusal> refuse(String why, String next) {
@@ -90,6 +133,6 @@ record EtcdRestoreChecks(EtcdRestore restore) {
   }
 
   private static String version(NodeFiles files) {
-    return EtcdRestore.tag(files.manifest("kube-apiserver")).orElse("an unknown version");
+    return EtcdRestore.tag(files.manifest("kube-apiserver")).orElse(UNKNOWN);
   }
 }
