@@ -116,7 +116,7 @@ class TerminalScreensTest {
 
     assertThat(screen(CommandKind.STATUS, status(), 120))
         .contains("quorum-lost", "groundwork recover")
-        .doesNotContain("rebuild");
+        .doesNotContain("rebuild", "start --only");
   }
 
   private StatusOperation status() {

@@ -38,14 +38,24 @@ public record ProblemRow(
             .sorted(
                 Comparator.comparing(StatusLine::level)
                     .thenComparing(line -> line.kind().isAbsence())
+                    .thenComparing(line -> line.kind() == StatusKind.QUORUM_LOST)
                     .reversed())
             .toList();
     boolean isMemberAway = lines.stream().anyMatch(line -> line.kind().isAbsence());
     Set<String> named = new HashSet<>();
     Map<StatusLine, List<StatusLine>> consequences = new HashMap<>();
     List<StatusLine> causes = new ArrayList<>();
+    StatusLine lostQuorum =
+        lines.stream()
+            .filter(line -> line.kind() == StatusKind.QUORUM_LOST)
+            .findFirst()
+            .orElse(null);
     for (StatusLine line : lines) {
       StatusLine cause = Consequences.cause(line, picture);
+      StatusLine root = cause == null ? line : cause;
+      if (lostQuorum != null && isStopped(root) && startable.contains(root.component())) {
+        cause = lostQuorum; // No member can start before its quorum is back.
+      }
       if (cause == null) {
         causes.add(line);
       } else {
@@ -75,12 +85,16 @@ public record ProblemRow(
     return rows;
   }
 
+  private static boolean isStopped(StatusLine line) {
+    return line.kind() == StatusKind.AWAY || line.kind() == StatusKind.NOT_INSTALLED;
+  }
+
   private static @Nullable String command(
       StatusLine line, boolean isMemberAway, Set<String> startable) {
     if (line.kind().isAbsence() && line.component().equals(HOSTS)) {
       return "check --limit " + line.host();
     }
-    if (line.kind() == StatusKind.AWAY || line.kind() == StatusKind.NOT_INSTALLED) {
+    if (isStopped(line)) {
       String verb = startable.contains(line.component()) ? "start" : "install";
       return line.kind() == StatusKind.NOT_INSTALLED
           ? "install"
