@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  * @param programs what reads the stored secrets in this run, also those of other inventories
  * @param content what the files say, for a comparison with earlier inventories
  * @param reinstated the users whose retired password the command line asks for
+ * @param keepsStages whether the run leaves a migration or a change of TLS where it stands
  */
 public record Inventory(
     Path file,
@@ -28,7 +29,8 @@ public record Inventory(
     List<Secret> secrets,
     SecretPrograms programs,
     InventoryContent content,
-    Set<String> reinstated) {
+    Set<String> reinstated,
+    boolean keepsStages) {
 
   public Inventory {
     hosts = new HostMap(hosts);
@@ -42,7 +44,7 @@ public record Inventory(
       List<Secret> secrets,
       SecretPrograms programs,
       InventoryContent content) {
-    this(file, cluster, hosts, secrets, programs, content, Set.of());
+    this(file, cluster, hosts, secrets, programs, content, Set.of(), false);
   }
 
   /** Creates an inventory that may not run programs. */
@@ -54,19 +56,24 @@ public record Inventory(
   public Inventory filter(Predicate<Host> wanted) {
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
-    return new Inventory(file, cluster, left, secrets, programs, content, reinstated);
+    return new Inventory(file, cluster, left, secrets, programs, content, reinstated, keepsStages);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
   public Inventory with(Host host) {
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
-    return new Inventory(file, cluster, all, secrets, programs, content, reinstated);
+    return new Inventory(file, cluster, all, secrets, programs, content, reinstated, keepsStages);
   }
 
   /** Returns the inventory in which these users get their retired password back. */
   public Inventory reinstating(Set<String> users) {
-    return new Inventory(file, cluster, hosts, secrets, programs, content, users);
+    return new Inventory(file, cluster, hosts, secrets, programs, content, users, keepsStages);
+  }
+
+  /** Returns the inventory with {@link #keepsStages}. */
+  public Inventory keepingStages() {
+    return new Inventory(file, cluster, hosts, secrets, programs, content, reinstated, true);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

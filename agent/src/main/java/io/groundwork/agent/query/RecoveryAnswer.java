@@ -14,6 +14,7 @@ public sealed interface RecoveryAnswer extends Answer {
    * @param knownEpoch the highest epoch that the member has heard of, also in a failed election
    * @param files the paths from which another member can start, with their sizes in bytes
    * @param voters the directory id of each dynamic voter, by its id; otherwise empty
+   * @param electors the ids of the voters in the last election that a KRaft copy knows of
    * @param problem why no member can start from it; null if one can
    */
   record MetadataCopy(
@@ -21,13 +22,14 @@ public sealed interface RecoveryAnswer extends Answer {
       int knownEpoch,
       Map<String, Long> files,
       Map<Integer, String> voters,
+      List<Integer> electors,
       KafkaState kafka,
       @Nullable String problem)
       implements RecoveryAnswer {
 
     public static MetadataCopy unusable(int knownEpoch, String problem) {
       return new MetadataCopy(
-          LogEnd.NONE, knownEpoch, Map.of(), Map.of(), KafkaState.NONE, problem);
+          LogEnd.NONE, knownEpoch, Map.of(), Map.of(), List.of(), KafkaState.NONE, problem);
     }
 
     public boolean isUsable() {
@@ -41,9 +43,14 @@ public sealed interface RecoveryAnswer extends Answer {
    * @param clusterId empty if the copy has none; a metadata log never has
    * @param partitions by the names of their directories
    * @param nextProducerId the first one that has not been given to a broker
+   * @param followsControllers whether it is a ZooKeeper that migrating controllers keep up to date
    */
-  record KafkaState(String clusterId, Map<String, KnownPartition> partitions, long nextProducerId) {
-    public static final KafkaState NONE = new KafkaState("", Map.of(), 0);
+  record KafkaState(
+      String clusterId,
+      Map<String, KnownPartition> partitions,
+      long nextProducerId,
+      boolean followsControllers) {
+    public static final KafkaState NONE = new KafkaState("", Map.of(), 0, false);
   }
 
   /**

@@ -18,5 +18,8 @@ public final class RecoveryFiles {
   /** Has the files that arrive from another host, until they are complete. */
   public static final String STAGED = DIRECTORY + "/staged";
 
+  /** The drop-in of kafka.service with which a combined broker runs only its controller. */
+  public static final String CONTROLLER_ONLY = "groundwork-controller-only.conf";
+
   private RecoveryFiles() {}
 }

@@ -2,6 +2,7 @@ package io.groundwork.probe.quorum;
 
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
+import io.groundwork.agent.recovery.QuorumStateFile;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.File;
@@ -14,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +41,7 @@ public final class MetadataLogCopy {
   private final PartitionRecords records = new PartitionRecords();
   private final Map<String, Long> files = new TreeMap<>();
   private final Map<Integer, String> voters = new TreeMap<>();
+  private final Set<Integer> electors = new TreeSet<>();
   private LogEnd end = LogEnd.NONE;
   private boolean hasFooter;
 
@@ -81,21 +85,32 @@ public final class MetadataLogCopy {
         break;
       }
     }
+    if (electors.isEmpty()) {
+      electors.addAll(QuorumStateFile.staticVoters(quorumState()));
+    }
     return end.offset() == 0
         ? MetadataCopy.unusable(votedEpoch(), log + " has no readable records")
         : new MetadataCopy(
-            end, Math.max(end.leaderEpoch(), votedEpoch()), files, voters, records.state(), null);
+            end,
+            Math.max(end.leaderEpoch(), votedEpoch()),
+            files,
+            voters,
+            List.copyOf(electors),
+            records.state(),
+            null);
   }
 
   private static long baseOffset(File segment) {
     return Long.parseLong(segment.getName().substring(0, 20));
   }
 
-  private int votedEpoch() throws IOException {
+  private String quorumState() throws IOException {
     Path state = log.toPath().resolve("quorum-state");
-    Matcher epoch =
-        EPOCH.matcher(
-            Files.exists(state) ? Files.readString(state, StandardCharsets.ISO_8859_1) : "");
+    return Files.exists(state) ? Files.readString(state, StandardCharsets.ISO_8859_1) : "";
+  }
+
+  private int votedEpoch() throws IOException {
+    Matcher epoch = EPOCH.matcher(quorumState());
     return epoch.find() ? Integer.parseInt(epoch.group(1)) : 0;
   }
 
@@ -138,7 +153,12 @@ public final class MetadataLogCopy {
     }
     ControlRecordType type = ControlRecordType.parse(record.key());
     hasFooter = type == ControlRecordType.SNAPSHOT_FOOTER;
-    if (type == ControlRecordType.KRAFT_VOTERS) {
+    if (type == ControlRecordType.LEADER_CHANGE) {
+      electors.clear();
+      ControlRecordUtils.deserializeLeaderChangeMessage(record)
+          .voters()
+          .forEach(each -> electors.add(each.voterId()));
+    } else if (type == ControlRecordType.KRAFT_VOTERS) {
       voters.clear();
       for (VotersRecord.Voter each : ControlRecordUtils.deserializeVotersRecord(record).voters()) {
         voters.put(each.voterId(), each.voterDirectoryId().toString());

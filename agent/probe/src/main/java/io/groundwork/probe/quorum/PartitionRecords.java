@@ -120,6 +120,6 @@ final class PartitionRecords {
                           name + "-" + number,
                           new KnownPartition(topicId, each.leaderEpoch(), each.inSync())));
         });
-    return new KafkaState("", all, nextProducerId);
+    return new KafkaState("", all, nextProducerId, false);
   }
 }

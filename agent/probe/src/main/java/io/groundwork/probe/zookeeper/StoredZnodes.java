@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredZnodes {
   private static final String TOPICS = "/brokers/topics/";
   private static final String CLUSTER = "/cluster/id";
+  private static final String MIGRATION = "/migration";
   private static final String PRODUCER_IDS = "/latest_producer_id_block";
 
   private final String chroot;
@@ -34,6 +35,7 @@ final class StoredZnodes {
   void put(String path, byte @Nullable [] data) {
     if (!path.startsWith(chroot + TOPICS)
         && !path.equals(chroot + CLUSTER)
+        && !path.equals(chroot + MIGRATION)
         && !path.equals(chroot + PRODUCER_IDS)) {
       return;
     }
@@ -88,7 +90,8 @@ final class StoredZnodes {
     return new KafkaState(
         text(CLUSTER, "id"),
         partitions,
-        lastProducerId.matches("[0-9]{1,18}") ? Long.parseLong(lastProducerId) + 1 : 0);
+        lastProducerId.matches("[0-9]{1,18}") ? Long.parseLong(lastProducerId) + 1 : 0,
+        text(MIGRATION, "kraft_metadata_offset").matches("[0-9]+"));
   }
 
   private String text(String path, String field) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -87,7 +88,13 @@ public final class ZkDataFiles {
     }
     int epoch = Math.max(current, (int) (zxid >> 32));
     return new MetadataCopy(
-        new LogEnd(epoch, zxid), Math.max(known, epoch), files, Map.of(), znodes.state(), null);
+        new LogEnd(epoch, zxid),
+        Math.max(known, epoch),
+        files,
+        Map.of(),
+        List.of(),
+        znodes.state(),
+        null);
   }
 
   /** Returns 0 if the file is missing or damaged. */
@@ -114,12 +121,10 @@ public final class ZkDataFiles {
 
   /** Returns whether the snapshot is whole. */
   private boolean readSnapshot(Path file) throws IOException {
-    if (file.toString().endsWith(".snappy")) {
-      throw new IOException(file + " is compressed with Snappy, which Groundwork cannot read");
-    }
+
     znodes.clear();
     try (InputStream raw = Files.newInputStream(file)) {
-      InputStream plain = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw;
+      InputStream plain = decompressed(file.toString(), raw);
       var checked = new CheckedInputStream(new BufferedInputStream(plain), new Adler32());
       BinaryInputArchive in = archive(checked);
       if (magic(in) != SNAPSHOT_MAGIC) {
@@ -138,6 +143,13 @@ public final class ZkDataFiles {
     } catch (IOException e) {
       return false; // The archive reports a wrong length without a type of its own.
     }
+  }
+
+  private static InputStream decompressed(String name, InputStream raw) throws IOException {
+    if (name.endsWith(".snappy")) {
+      return new SnappyStream(raw);
+    }
+    return name.endsWith(".gz") ? new GZIPInputStream(raw) : raw;
   }
 
   private static void skipSessionsAndAcls(BinaryInputArchive in) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.RecoveryAnswer.KnownPartition;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
+import io.groundwork.agent.recovery.QuorumStateFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.LeaderChangeMessage;
 import org.apache.kafka.common.message.SnapshotFooterRecord;
 import org.apache.kafka.common.message.VotersRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -142,5 +144,19 @@ class MetadataLogCopyTest {
     assertThat(read().problem()).endsWith("has no readable records");
     write(SNAPSHOT, batch(0, 4, TOPIC));
     assertThat(read().problem()).endsWith(SNAPSHOT + " is damaged");
+  }
+
+  @Test
+  void staticVotersAreThoseOfTheLastElectionInTheLogOrElseInTheQuorumState() throws Exception {
+    write(FIRST, batch(0, 1, TOPIC));
+    Files.writeString(write("quorum-state"), QuorumStateFile.beforeElection(1, List.of(1, 2)));
+    assertThat(read().electors()).containsExactly(1, 2);
+
+    var election =
+        new LeaderChangeMessage().setVoters(List.of(new LeaderChangeMessage.Voter().setVoterId(7)));
+    write(
+        FIRST, MemoryRecords.withLeaderChangeMessage(1, 0, 2, ByteBuffer.allocate(200), election));
+
+    assertThat(read().electors()).containsExactly(7);
   }
 }

@@ -13,9 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.zookeeper.server.persistence.SnapStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the files that a real ZooKeeper server has written. */
 class ZkDataFilesTest {
@@ -104,5 +108,34 @@ class ZkDataFilesTest {
 
     Files.delete(files("snapshots").get(0));
     assertThat(read(directory).problem()).endsWith("has no valid snapshot");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".gz", ".snappy"})
+  void aCompressedSnapshotIsRead(String extension) throws Exception {
+    MetadataCopy plain = read(directory);
+    Path newest = files("snapshots").get(1);
+    SnapStream.setStreamMode(SnapStream.getStreamMode(newest + extension));
+    try (var out = SnapStream.getOutputStream(Path.of(newest + extension).toFile(), false)) {
+      Files.copy(newest, out);
+    } finally {
+      SnapStream.setStreamMode(SnapStream.StreamMode.CHECKED);
+    }
+    Files.delete(newest);
+
+    assertThat(read(directory).files()).containsKey(newest + extension);
+    assertThat(read(directory).kafka()).isEqualTo(plain.kafka());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, false", "0, true"})
+  void theControllersLeadOnceTheyHaveWrittenTheirOffset(int offset, boolean isLed)
+      throws Exception {
+    try (ZkServer server = new ZkServer(directory, true)) {
+      server.create("/kafka/migration", "{\"kraft_metadata_offset\":" + offset + "}");
+      server.flush();
+    }
+
+    assertThat(read(directory).kafka().followsControllers()).isEqualTo(isLed);
   }
 }

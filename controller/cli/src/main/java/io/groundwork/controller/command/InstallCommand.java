@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import io.groundwork.controller.command.execution.ByteRate;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun;
+import io.groundwork.controller.command.recover.RecoveryMarks;
 import io.groundwork.controller.command.status.ClientAccess;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
@@ -183,6 +184,7 @@ public final class InstallCommand extends HostCommand {
     review.confirm(consent, announce(context, change));
     new StageRunner(context).install(change.plan(), change.stages());
     review.recordData();
+    RecoveryMarks.clearAfterInstall(context, change.plan().planContext());
     endpoints(context, change.plan().planContext());
   }
 

@@ -3,6 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -32,6 +33,11 @@ public interface MemberComponent extends ClusteredComponent {
 
   /** Checks whether a cluster has one or three members, however many machines there are. */
   boolean isQuorum();
+
+  /** Returns the hosts whose members form a quorum; none if the component has no quorum. */
+  default List<Host> voters(Inventory inventory) {
+    return isQuorum() ? inventory.with(schema().name()) : List.of();
+  }
 
   /** Returns the line that names the service's key; null if it gets no keys. */
   @Nullable FileLines keyLine();

@@ -36,6 +36,14 @@ public record RunContext(
         runInputs.withInventory(other), scope, executor, sessionPool, hostOutcomes, cancellation);
   }
 
+  /** Returns the same context with other selected components. */
+  public RunContext withComponents(Set<String> others) {
+    RunScope narrowed =
+        new RunScope(
+            scope.changeableHosts(), others, scope.forks(), scope.isDryRun(), scope.copyRate());
+    return new RunContext(runInputs, narrowed, executor, sessionPool, hostOutcomes, cancellation);
+  }
+
   /** Returns the same context with another way to open sessions. */
   public RunContext withConnector(Connector other) {
     return new RunContext(

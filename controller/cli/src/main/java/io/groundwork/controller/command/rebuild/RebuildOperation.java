@@ -210,7 +210,10 @@ public final class RebuildOperation implements Operation {
     facts.remove(host.name());
     Inventory others = all.inventory().filter(other -> !other.name().equals(host.name()));
     return recoveries(
-        context, all.inventory(), new PlanContext(others, facts, all.archives()), host);
+        context,
+        all.inventory(),
+        new PlanContext(others, facts, all.archives(), all.unreachable()),
+        host);
   }
 
   /**

@@ -6,8 +6,10 @@ import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
+import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.recovery.CopyHolder;
 import io.groundwork.controller.component.kafka.recovery.MetadataQuorum;
+import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
@@ -125,6 +127,9 @@ record ClusterLosses(
                                 DataDisks.isNotMountedYet(
                                     member.host(), hosts.facts(member.host()), path)))
         .forEach(member -> all.add(member.name()));
+    if (!lost.isEmpty()) {
+      new ControllerOnly(hosts).needed().forEach(host -> all.add(host.name()));
+    }
     return all;
   }
 
@@ -165,6 +170,13 @@ record ClusterLosses(
             "a majority of the quorum has its data",
             Advice.of(steps.toArray(AdviceStep[]::new)),
             ExitCodes.FAILED));
+  }
+
+  /** Checks whether members are down that start and rebuild would refuse for their stage. */
+  boolean isDownBetweenStages() {
+    return hosts.inventory().keepsStages()
+        && !(hostsToRebuild().isEmpty()
+            && new StoppedMembers(context, hosts).starts((component, host) -> true).isEmpty());
   }
 
   /** Call it after the review, which says so if only the id of a member is unknown. */
@@ -214,6 +226,9 @@ record ClusterLosses(
     }
     lost.forEach(each -> all.add(new CopyChecks(context, hosts, each, options).sentence()));
     partitions.ifPresent(each -> all.add(each.sentence()));
+    if (hosts.inventory().keepsStages()) {
+      all.add(new PresentStage(hosts).sentence());
+    }
     if (!marks.toRebuild().isEmpty()) {
       all.add(
           "These hosts are rebuilt with the inventory's values, and their brokers copy what they lack: "

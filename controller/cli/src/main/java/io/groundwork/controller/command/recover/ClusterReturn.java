@@ -2,11 +2,17 @@ package io.groundwork.controller.command.recover;
 
 import io.groundwork.controller.command.rebuild.RebuildOperation;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerRegistered;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
+import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
+import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.component.security.KeyRetirement;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
@@ -15,12 +21,18 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.gate.LiveVerification;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.controller.engine.review.Target;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.inventory.Host;
@@ -39,22 +51,89 @@ record ClusterReturn(
     RunContext context, RecoverOptions options, RecoveryMarks marks, HostKeys keys) {
 
   /**
+   * @param inSync by partition, the complete in-sync replicas when the quorum was recovered
    * @param areLossesShown whether the plan has described the lost partitions already
    */
-  void run(PlanContext before, boolean areLossesShown) {
-    PlanContext started = startIntact(before);
+  void run(PlanContext before, Map<String, Set<Integer>> inSync, boolean areLossesShown) {
+    if (new PresentStage(before).awaitsHandOver()) {
+      throw context.refuse(
+          new Event.Failed(
+              null,
+              "install must run next",
+              "the controllers have stopped on the way back to ZooKeeper, and must hand the cluster to a broker",
+              Advice.of(AdviceStep.run("install"), AdviceStep.again()),
+              ExitCodes.FAILED));
+    }
+    PlanContext whole = before;
+    if (!new ControllerOnly(before).present().isEmpty() || lacksInstalledBroker(before)) {
+      whole = startWholeBrokers(before);
+      electInSync(whole, inSync);
+    }
+    PlanContext started = startIntact(new EmptyBrokers(context, options).release(whole));
     Map<Boolean, List<String>> byData =
         marks.toRebuild().stream()
             .collect(Collectors.partitioningBy(name -> hasReplicas(started, name)));
     PlanContext hosts = rebuild(started, byData.getOrDefault(true, List.of()));
+    electInSync(hosts, inSync);
     PartitionRepair.find(context, hosts, options).ifPresent(each -> each.run(areLossesShown));
     hosts = rebuild(hosts, byData.getOrDefault(false, List.of()));
     verify(hosts, true);
     marks.clear();
-    if (!marks.toRebuild().isEmpty()) {
+    if (hosts.inventory().keepsStages()) {
+      context.note(
+          null, "", "the cluster serves again; run groundwork install for its remaining stages");
+    } else if (!marks.toRebuild().isEmpty()) {
       new KeyRetirement(new StageControl(context)).lockOut(hosts);
     }
     new LiveCheckRunner(context).reportFailedTasks(hosts);
+  }
+
+  private void electInSync(PlanContext hosts, Map<String, Set<Integer>> inSync) {
+    if (!inSync.isEmpty()) {
+      PartitionRepair.find(context, hosts, options).ifPresent(each -> each.electInSync(inSync));
+    }
+  }
+
+  /** In KRaft mode, a rebuild must ask another broker. */
+  private static boolean lacksInstalledBroker(PlanContext hosts) {
+    return Brokers.of(hosts).filter(all -> all.metadataStore().needsBroker()).isPresent()
+        && hosts.hostsWith(Broker.NAME).stream()
+            .filter(new ControllerOnly(hosts)::isWhole)
+            .noneMatch(host -> new InstalledMachine(hosts.facts(host)).hasStarted(Broker.UNIT));
+  }
+
+  /** Starts the brokers that have all their partitions, also on new systems. Returns the facts. */
+  private PlanContext startWholeBrokers(PlanContext hosts) {
+    StoppedMembers stopped = new StoppedMembers(context, hosts);
+    Set<String> names =
+        hosts.hostsWith(Broker.NAME).stream()
+            .filter(new ControllerOnly(hosts)::isWhole)
+            .filter(host -> !hosts.facts(host).isListening(Broker.UNIT))
+            .map(Host::name)
+            .filter(name -> !stopped.isDamaged(name, Broker.NAME))
+            .collect(Collectors.toSet());
+    MemberPhases phases =
+        new MemberPhases(context, hosts, names, Set.of(Broker.NAME), marks.toRebuild());
+    new StageRunner(context).applyIfDrifted(hosts, phases.preparation());
+    new StageRunner(context).applyIfDrifted(hosts, phases.startOnly());
+    Brokers brokers = Brokers.of(hosts).orElseThrow();
+    new GateRunner(context)
+        .requireOpen(
+            names.stream()
+                .<Gate>map(name -> new BrokerRegistered(brokers, brokers.brokerOn(name)))
+                .toList());
+    return new Preflight(context).refreshFacts(hosts);
+  }
+
+  /** Plans the services alone: edits wait for an install, which needs the recovered cluster. */
+  private OfServices planStart(PlanContext hosts) {
+    ClusterPlan plan =
+        new Planner(context)
+            .plan(
+                PhaseList.of(context, hosts)
+                    .services((host, service) -> MemberPhases.running(service.unit())),
+                hosts);
+    return new OfServices(plan, plan);
   }
 
   /** Returns the facts afterwards. */
@@ -69,10 +148,10 @@ record ClusterReturn(
         new ChangeReview(context, ChangingCommand.START)
             .inRound()
             .actingOn(new Target(intact, context.selectedComponents(), false));
-    OfServices change =
-        review.require(hosts, fit -> OfServices.of(context, fit, (host, service) -> service));
+    OfServices change = review.require(hosts, this::planStart);
     review.confirm(UserConsent.GIVEN);
-    new StageRunner(context, new GateRunner(context, change.inventoryPlan().phaseList()))
+    new StageRunner(
+            context, new GateRunner(context, PhaseList.of(context, change.plan().planContext())))
         .apply(change.plan());
     return new Preflight(context).refreshFacts(hosts);
   }
@@ -117,6 +196,7 @@ record ClusterReturn(
     Set<String> members =
         hosts.inventory().hosts().values().stream()
             .flatMap(host -> SurvivingHosts.memberRoles(context, host))
+            .filter(context.selectedComponents()::contains)
             .collect(Collectors.toSet());
     PhaseList phases =
         new PhaseList(

@@ -3,12 +3,15 @@ package io.groundwork.controller.command.recover;
 import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.recovery.CopyHolder;
 import io.groundwork.controller.component.kafka.recovery.NewerPartitions;
 import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
 import io.groundwork.controller.component.kafka.recovery.SurvivingCopy;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
@@ -35,8 +38,15 @@ record CopyChecks(
     if (!survey.isMajority(survey.intact())) {
       return true;
     }
+    if (new ControllerOnly(hosts)
+        .present().stream().anyMatch(host -> !hosts.facts(host).isListening(Broker.UNIT))) {
+      return true; // The interrupted run may not have given it the copy and its files.
+    }
     if (survey.quorum().hasLeader(context.sessionPool())) {
       return false;
+    }
+    if (!survey.isMajority(survey.intact().stream().filter(this::hasSystem).toList())) {
+      return true; // Each rebuild would wait for a quorum of the others.
     }
     SurvivingCopy elected = survey.newestIntact().orElseThrow();
     // A lost leader may have sent records to the brokers that no other voter has, and none needs.
@@ -44,6 +54,11 @@ record CopyChecks(
         || (elected.end().compareTo(survey.newest().orElseThrow().end()) < 0
             && survey.intact().size() == survey.voters().size())
         || !newer(elected).isEmpty();
+  }
+
+  private boolean hasSystem(SurvivingCopy member) {
+    return new InstalledMachine(hosts.facts(member.holder().host()))
+        .hasStarted(member.holder().unit());
   }
 
   void reportCopies() {
@@ -69,6 +84,7 @@ record CopyChecks(
     }
     NewerPartitions newer = newer(newest);
     List<Finding> findings = new ArrayList<>(behind(newest, newer));
+    findings.addAll(new EmptyBrokers(context, options).findings(hosts));
     if (findings.stream().noneMatch(RunContext::isError) && !newer.withoutInSync().isEmpty()) {
       findings.add(
           Finding.warning(
@@ -104,7 +120,7 @@ record CopyChecks(
     return List.of(options.acceptedLosses().containsAll(topics) ? loss.accepted() : loss.finding());
   }
 
-  private NewerPartitions newer(SurvivingCopy copy) {
+  NewerPartitions newer(SurvivingCopy copy) {
     try {
       return NewerPartitions.find(survey, copy, hosts, context.sessionPool());
     } catch (UnreadableException e) {

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
 import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.recovery.LostPartitions;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
@@ -21,6 +22,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,9 +36,18 @@ record PartitionRepair(RunContext context, RecoverOptions options, LostPartition
   /** Returns nothing if no partition is lost, or if no broker runs that could say so. */
   static Optional<PartitionRepair> find(
       RunContext context, PlanContext reached, RecoverOptions options) {
+    return read(context, reached, options).filter(each -> !each.lost().all().isEmpty());
+  }
+
+  /** Waits until the cluster knows which brokers run. Returns nothing if all do, or none. */
+  static Optional<PartitionRepair> read(
+      RunContext context, PlanContext reached, RecoverOptions options) {
     Set<ClusterMember> stopped =
         reached.hostsWith(Broker.NAME).stream()
-            .filter(host -> !reached.facts(host).isListening(Broker.UNIT))
+            .filter(
+                host ->
+                    !reached.facts(host).isListening(Broker.UNIT)
+                        || new ControllerOnly(reached).isSet(host))
             .map(host -> new ClusterMember(host.name(), Broker.NAME))
             .collect(Collectors.toSet());
     if (stopped.size() == reached.hostsWith(Broker.NAME).size()) {
@@ -48,15 +59,30 @@ record PartitionRepair(RunContext context, RecoverOptions options, LostPartition
       return Optional.empty();
     }
     List<Gate> settled = new ArrayList<>();
-    settled.add(new BrokersDeregistered(brokers, Set.copyOf(brokers.unreachable().ids())));
+
     brokers.reachable().forEach(each -> settled.add(new BrokerRegistered(brokers, each)));
     new GateRunner(context).requireOpen(settled);
+    new GateRunner(context)
+        .requireOpen(
+            List.of(new BrokersDeregistered(brokers, Set.copyOf(brokers.unreachable().ids()))));
     try {
       return Optional.of(LostPartitions.read(hosts, brokers, context.sessionPool()))
-          .filter(found -> !found.all().isEmpty())
           .map(found -> new PartitionRepair(context, options, found));
     } catch (UnreadableException e) {
       throw RecoverOperation.unreadable(context, null, e.why());
+    }
+  }
+
+  /**
+   * Elects where that loses nothing. A recovered quorum fences the brokers that were down in any
+   * order, so it may keep only an empty one in an ISR that also had a complete one.
+   *
+   * @param inSync by partition, the complete in-sync replicas before the quorum started
+   */
+  void electInSync(Map<String, Set<Integer>> inSync) {
+    LostPartitions complete = lost.servedBy(inSync);
+    if (!complete.all().isEmpty()) {
+      new GateRunner(context).run(List.of(complete.electionStep()));
     }
   }
 

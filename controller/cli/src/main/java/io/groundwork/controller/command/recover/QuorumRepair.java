@@ -8,6 +8,9 @@ import io.groundwork.agent.resource.FilesSetAside;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.component.kafka.recovery.CopyTransfer;
 import io.groundwork.controller.component.kafka.recovery.MetadataQuorum;
 import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
@@ -18,7 +21,6 @@ import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
-import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
@@ -56,8 +58,14 @@ record QuorumRepair(
     return all;
   }
 
-  /** Returns the facts afterwards. */
-  PlanContext run(PlanContext before, String name) {
+  /**
+   * A quorum that serves again.
+   *
+   * @param inSync by partition, the complete in-sync replicas in the copy that it started from
+   */
+  record Repaired(PlanContext hosts, Map<String, Set<Integer>> inSync) {}
+
+  Repaired run(PlanContext before, String name) {
     StageRunner stages = new StageRunner(context);
     QuorumPhases first = phases(before, name);
     stages.applyIfDrifted(before, List.of(first.stop()));
@@ -69,9 +77,10 @@ record QuorumRepair(
     PlanContext hosts = reader.withoutDamagedIds(List.of(read));
     QuorumPhases phases = phases(hosts, name);
     QuorumSurvey survey = new QuorumSurvey(phases.quorum(), read.copies());
-    context.stopAtError(
-        new CopyChecks(context, hosts, survey, options)
-            .findings().stream().filter(RunContext::isError).toList());
+    CopyChecks checks = new CopyChecks(context, hosts, survey, options);
+    context.stopAtError(checks.findings().stream().filter(RunContext::isError).toList());
+    var inSync = checks.newer(survey.newest().orElseThrow()).inSyncOn();
+    new EmptyBrokers(context, options).holdBack(hosts, marks);
 
     Resource staged = new Directory.Reverted(RecoveryFiles.STAGED, true);
     new RecordFiles(context).apply(List.of(RecoveryMarks.on(phases.names(), staged)));
@@ -83,7 +92,7 @@ record QuorumRepair(
     requireSameCopy(hosts, survey);
     PlanContext filled = forgetFormerDisks(new Preflight(context).refreshFacts(hosts), phases);
     marks.markFilled(voters);
-    return start(filled, name);
+    return new Repaired(start(filled, name), inSync);
   }
 
   /** The host with the newest copy comes last: until then, it may be the only one that has it. */
@@ -142,8 +151,12 @@ record QuorumRepair(
 
   /** Starts the members that do not run, and returns the facts afterwards. */
   private PlanContext start(PlanContext hosts, String name) {
-    ClusterPlan plan = new Planner(context).plan(new PhaseList(phases(hosts, name).start()), hosts);
-    new StageRunner(context).apply(plan);
+    QuorumPhases phases = phases(hosts, name);
+    new StageRunner(context).apply(new Planner(context).plan(new PhaseList(phases.start()), hosts));
+    if (phases.components().contains(Broker.NAME)) {
+      new GateRunner(context)
+          .requireOpen(List.of(new ActiveController(Controllers.of(hosts).orElseThrow())));
+    }
     return new Preflight(context).refreshFacts(hosts);
   }
 

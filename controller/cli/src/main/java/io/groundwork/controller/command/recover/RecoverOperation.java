@@ -3,7 +3,10 @@ package io.groundwork.controller.command.recover;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.MountStage;
+import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageRunner;
@@ -17,7 +20,11 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
+import io.groundwork.inventory.Inventory;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,18 +53,45 @@ public final class RecoverOperation implements Operation {
 
   @Override
   public void run(RunContext listed) {
-    PlanContext hosts = new SurvivingHosts(listed, options, keys).connect();
-    RunContext context = listed.withInventory(hosts.inventory());
+    PlanContext hosts = inPresentStage(listed, new SurvivingHosts(listed, options, keys).connect());
+    RunContext context = withoutClientsOfTls(listed.withInventory(hosts.inventory()), hosts);
     ChangeReview review = new ChangeReview(context, ChangingCommand.RECOVER);
     review.identify(hosts);
     SurvivingHosts.requireSilent(context, hosts, options.gone());
     run(context, review, mountDisks(context, review, hosts));
   }
 
+  private static PlanContext inPresentStage(RunContext context, PlanContext hosts) {
+    PresentStage stage = new PresentStage(hosts);
+    if (!stage.differs()) {
+      return hosts;
+    }
+    try {
+      Inventory kept = stage.inventory(context.sessionPool());
+      return new Preflight(context)
+          .refreshFacts(
+              new PlanContext(kept, hosts.facts(), hosts.archives(), hosts.unreachable()));
+    } catch (UnreadableException e) {
+      throw unreadable(context, null, e.why());
+    }
+  }
+
+  /**
+   * Workers of Kafka Connect have no stages of TLS: they follow the brokers in the next install.
+   */
+  private static RunContext withoutClientsOfTls(RunContext context, PlanContext hosts) {
+    Set<String> selected = new HashSet<>(context.selectedComponents());
+    if (new PresentStage(hosts).changesEncryption()) {
+      selected.remove(Worker.NAME);
+    }
+    return context.withComponents(selected);
+  }
+
   private void run(RunContext context, ChangeReview review, PlanContext reached) {
     RecoveryMarks marks = RecoveryMarks.read(context, reached);
     ClusterLosses losses = ClusterLosses.find(context, reached, options, marks);
-    boolean lacksQuorum = !losses.lost().isEmpty() || !marks.unfinished().isEmpty();
+    boolean lacksQuorum =
+        !losses.lost().isEmpty() || !marks.unfinished().isEmpty() || losses.isDownBetweenStages();
     Optional<PartitionRepair> partitions = lacksQuorum ? Optional.empty() : losses.partitions();
     marks.toRebuild().addAll(losses.hostsToRebuild());
     QuorumRepair quorum = new QuorumRepair(context, review, options, marks);
@@ -86,10 +120,13 @@ public final class RecoverOperation implements Operation {
     review.confirm(options.consent(), sentences);
     marks.write(losses.memberHosts(), List.of());
     PlanContext present = plan.planContext();
+    Map<String, Set<Integer>> inSync = new HashMap<>();
     for (QuorumSurvey each : losses.lost()) {
-      present = quorum.run(present, each.quorum().name());
+      QuorumRepair.Repaired repaired = quorum.run(present, each.quorum().name());
+      present = repaired.hosts();
+      inSync.putAll(repaired.inSync());
     }
-    cluster.run(reached.withFacts(present.facts()), partitions.isPresent());
+    cluster.run(reached.withFacts(present.facts()), inSync, partitions.isPresent());
   }
 
   private PlannedRecovery plan(RunContext context, PlanContext hosts, List<Phase> phases) {

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.recover;
 
+import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.Directory;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
  * @param toRebuild those of them whose rebuild has not ended
  * @param filling those on which an interrupted run may have filled a new disk
  */
-record RecoveryMarks(
+public record RecoveryMarks(
     RunContext context, Set<String> unfinished, Set<String> toRebuild, Set<String> filling) {
   private static final int LIST_MILLIS = 15_000;
   private static final String REBUILD = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.REBUILD;
@@ -52,6 +53,26 @@ record RecoveryMarks(
       }
     }
     return marks;
+  }
+
+  /** Deletes the marks of a failed recovery once an install has verified the whole cluster. */
+  public static void clearAfterInstall(RunContext context, PlanContext hosts) {
+    Set<String> all = hosts.inventory().hosts().keySet();
+    if (!hosts.isRepair()
+        && hosts.facts().keySet().containsAll(all)
+        && context.changeableHosts().containsAll(all)
+        && context.selectedComponents().containsAll(context.runInputs().components().keySet())) {
+      Set<String> marked = new TreeSet<>();
+      hosts
+          .facts()
+          .forEach(
+              (host, facts) -> {
+                if (facts.answer(new PathState(RecoveryFiles.DIRECTORY)).file() != null) {
+                  marked.add(host);
+                }
+              });
+      new RecoveryMarks(context, marked, Set.of(), Set.of()).clear();
+    }
   }
 
   /** Marks these hosts as part of the recovery, and those to rebuild as such. */

@@ -13,6 +13,7 @@ import io.groundwork.controller.command.recover.RecoverOptions;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunScenario;
@@ -71,6 +72,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
           number, number > shape.voters() ? "[kafka]" : "[kafka, kafka-controller]");
     }
     shape.settings().forEach(inventory::set);
+    if (shape.settings().containsKey("/components/kafka/combined")) {
+      inventory.remove("/components/kafka-controller");
+      for (int i = 1; i <= shape.size(); i++) {
+        inventory
+            .set("/hosts/node" + i + "/roles", "[kafka]")
+            .remove("/hosts/node" + i + "/kafka-controller");
+      }
+    }
     return inventory;
   }
 
@@ -84,6 +93,11 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
         .forEach(name -> kafka.hosts.add(new SimulatedHost(inventory.host(name), kafka)));
     kafka.hosts.forEach(host -> scenario.nodes.put(host.host(), host));
     kafka.quorum.addAll(kafka.hosts.subList(0, shape.voters()));
+    kafka.isCombined = Controllers.isCombined(inventory.host("node1"));
+    kafka.isStatic = Broker.settings(inventory.host("node1")).adopted();
+    if (kafka.isStatic) {
+      kafka.quorum.forEach(host -> SimulatedCopies.formatStatic(kafka, host));
+    }
   }
 
   static DamagedCluster installed(Mode mode, int size) {
@@ -105,7 +119,8 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
             shape,
             kind -> {
               DamagedCluster bare = new DamagedCluster(shape, inventory(shape), null);
-              bare.expect(0, "install");
+              // No process runs that install could take over.
+              bare.expect(0, bare.kafka.isStatic ? "recover" : "install");
               return bare;
             });
     DamagedCluster copy =

@@ -5,6 +5,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.LogEnd;
+import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RecoveryAnswer;
 import io.groundwork.agent.query.RecoveryAnswer.KafkaState;
@@ -12,6 +14,7 @@ import io.groundwork.agent.query.RecoveryAnswer.KnownPartition;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
 import io.groundwork.agent.query.RecoveryAnswer.StoredReplica;
 import io.groundwork.agent.query.RecoveryQuery;
+import io.groundwork.agent.recovery.QuorumStateFile;
 import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
@@ -44,6 +47,8 @@ final class SimulatedCopies {
       return copy(kafka, host, log.directory() + METADATA_LOG);
     } else if (query instanceof RecoveryQuery.ZooKeeperData data) {
       return copy(kafka, host, data.logDirectory() + "/version-2/log.1");
+    } else if (query instanceof MigrationQuery.Log) {
+      return new MigrationAnswer.LogState(null, -1);
     } else if (query instanceof RecoveryQuery.Replicas) {
       long end = kafka.messages(host.brokerId);
       var log = new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, "");
@@ -58,6 +63,17 @@ final class SimulatedCopies {
       return new Answer.Text("staged");
     }
     return query instanceof DamagedFiles.Query asked ? host.damage.apply(asked) : null;
+  }
+
+  /** Gives a host the disks of a cluster with static voters that was set up by hand. */
+  static void formatStatic(SimulatedKafka kafka, SimulatedHost host) {
+    String identity = "version=1\ncluster.id=aGFuZG1hZGUtY2x1c3Rlcg\nnode.id=";
+    host.files.put(SimulatedHost.LOGS + "/meta.properties", identity + host.brokerId);
+    host.files.put(kafka.voterData() + "/meta.properties", identity + kafka.voterId(host));
+    host.files.put(kafka.voterData() + METADATA_LOG, "");
+    host.files.put(
+        kafka.voterData() + "/__cluster_metadata-0/quorum-state",
+        QuorumStateFile.beforeElection(5, kafka.quorum.stream().map(kafka::voterId).toList()));
   }
 
   /** Returns null without a log. A broker with an identity has the present one unless it is set. */
@@ -81,7 +97,7 @@ final class SimulatedCopies {
     }
     int[] numbers = Stream.of(text.split(" ")).mapToInt(Integer::parseInt).toArray();
     Map<Integer, String> voters = new TreeMap<>();
-    if (path.endsWith(METADATA_LOG)) {
+    if (path.endsWith(METADATA_LOG) && !kafka.isStatic) {
       kafka.quorum.forEach(
           each -> voters.put(3000 + each.brokerId, directoryId("300" + each.brokerId)));
     }
@@ -94,7 +110,8 @@ final class SimulatedCopies {
         numbers[0],
         Map.of(path, (long) text.length()),
         voters,
-        new KafkaState("", partitions, 0),
+        kafka.quorum.stream().map(kafka::voterId).toList(),
+        new KafkaState("", partitions, 0, false),
         null);
   }
 
@@ -125,6 +142,7 @@ final class SimulatedCopies {
 
   /** Marks come and go, so that having applied one before says nothing. */
   static boolean isMark(Resource resource) {
-    return resource.id().contains(RecoveryFiles.DIRECTORY);
+    return resource.id().contains(RecoveryFiles.DIRECTORY)
+        || resource.id().contains("controller-only");
   }
 }

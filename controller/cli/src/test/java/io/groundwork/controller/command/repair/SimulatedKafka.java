@@ -18,9 +18,12 @@ import io.groundwork.agent.query.PartitionCounter;
 import io.groundwork.agent.query.PluginScan;
 import io.groundwork.agent.query.TopicAnswer;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.shared.check.UnitDropIns;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQuorum;
@@ -73,6 +76,13 @@ final class SimulatedKafka {
   /** Whether a gate waits in a run that starts enough voters. */
   BooleanSupplier isMajorityStarting = () -> false;
 
+  /** Whether the voters stand in the members' files. */
+  boolean isStatic;
+
+  /** Whether the brokers are the controllers. */
+  boolean isCombined;
+
+  private boolean wasWithoutQuorum;
   private final boolean isKraft;
   private List<Integer> inSync = new ArrayList<>();
   private Set<Integer> eligible = new TreeSet<>();
@@ -145,11 +155,21 @@ final class SimulatedKafka {
     return List.copyOf(inSync);
   }
 
+  int voterId(SimulatedHost host) {
+    return host.brokerId + (isCombined ? 0 : 3000);
+  }
+
   String voterUnit() {
+    if (isCombined) {
+      return Broker.UNIT;
+    }
     return isKraft ? Controllers.UNIT : ZooKeeper.UNIT;
   }
 
   String voterData() {
+    if (isCombined) {
+      return SimulatedHost.LOGS;
+    }
     return isKraft ? "/var/lib/kafka-controller" : "/var/lib/zookeeper";
   }
 
@@ -172,12 +192,23 @@ final class SimulatedKafka {
   /** Lets the controller notice what has started or stopped, and the followers catch up. */
   synchronized void settle() {
     if (!hasQuorum()) {
+      wasWithoutQuorum = true;
       return;
     }
+    if (isCombined && wasWithoutQuorum && !inSync.isEmpty()) {
+      // All former sessions expire before a broker can register again.
+      eligible = new TreeSet<>(Set.of(inSync.get(inSync.size() - 1)));
+      inSync.clear();
+    }
+    wasWithoutQuorum = false;
     notifyAll();
     registered =
         hosts.stream()
             .filter(each -> each.running.contains(Broker.UNIT))
+            .filter(
+                each ->
+                    !each.list(UnitDropIns.place(Broker.UNIT))
+                        .contains(RecoveryFiles.CONTROLLER_ONLY))
             .map(each -> each.brokerId)
             .toList();
     for (Integer id : replicas) {
@@ -276,10 +307,9 @@ final class SimulatedKafka {
       return rank < 0
           ? REFUSED
           : new Answer.Text("Zxid: 0x1\nMode: " + (rank == 0 ? "leader" : "follower"));
-    } else if (query instanceof KafkaQuery.Quorum) {
+    } else if (query instanceof KafkaQuery.Quorum || query instanceof KafkaQuery.StaticQuorum) {
       FakeQuorum state = FakeQuorum.of().active(controller());
-      quorum.forEach(
-          each -> state.voter(3000 + each.brokerId, voters().contains(each) ? 0 : 60_000));
+      quorum.forEach(each -> state.voter(voterId(each), voters().contains(each) ? 0 : 60_000));
       return state.answer(host.host(), query);
     } else if (query instanceof KafkaQuery.RemoveVoter removal) {
       quorum.removeIf(each -> removal.id() == 3000 + each.brokerId);
@@ -422,7 +452,7 @@ final class SimulatedKafka {
   }
 
   private int controller() {
-    return isKraft ? 3000 + voters().get(0).brokerId : registered.stream().reduce(-1, Math::max);
+    return isKraft ? voterId(voters().get(0)) : registered.stream().reduce(-1, Math::max);
   }
 
   private String endpoint(int broker) {
@@ -430,6 +460,8 @@ final class SimulatedKafka {
   }
 
   private boolean isEncrypted() {
-    return hosts.stream().anyMatch(each -> each.files.containsKey("/etc/kafka/host.pem"));
+    return hosts.stream()
+        .map(each -> each.files.get(ServiceUnit.record(Broker.UNIT) + Broker.PROPERTIES))
+        .allMatch(started -> started == null || started.contains("\nlisteners=CERTIFICATE"));
   }
 }

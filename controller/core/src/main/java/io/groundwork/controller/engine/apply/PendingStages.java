@@ -106,7 +106,13 @@ public record PendingStages(RunContext context, PlanContext planContext) {
     for (String name : at(Timing.TRANSITION).stream().map(Entry::component).distinct().toList()) {
       Gate gate = Objects.requireNonNull(clusters().get(name)).rebuildGate(planContext, own);
       if (gate == null) {
-        throw context.refuse(PENDING.failure(null));
+        throw context.refuse(
+            new Refusal(
+                    PENDING.what(),
+                    PENDING.why(),
+                    PENDING.next()
+                        + " If a member has lost its data during a change of TLS, run groundwork recover.")
+                .failure(null));
       }
       if (!new GateRunner(context).findClosedGates(List.of(gate)).isEmpty()) {
         throw context.refuse(

@@ -28,16 +28,19 @@ public record LostQuorums(RunContext context, PlanContext hosts) {
     Map<String, Finding> findings = new LinkedHashMap<>();
     StoppedMembers members = new StoppedMembers(context, hosts);
     for (MemberComponent component : members.components()) {
-      if (component.isQuorum()) {
+      List<Host> voters = component.voters(hosts.inventory());
+      if (!voters.isEmpty()) {
         String name = component.schema().name();
-        finding(name, members.of(component)).ifPresent(found -> findings.put(name, found));
+        finding(name, voters, members.of(component)).ifPresent(found -> findings.put(name, found));
       }
     }
     return findings;
   }
 
-  private Optional<Finding> finding(String component, List<StoppedMembers.Stopped> stopped) {
-    List<Host> all = hosts.inventory().with(component);
+  private Optional<Finding> finding(
+      String component, List<Host> all, List<StoppedMembers.Stopped> down) {
+    List<String> names = all.stream().map(Host::name).toList();
+    var stopped = down.stream().filter(each -> names.contains(each.member().host())).toList();
     List<String> silent = all.stream().filter(hosts::isUnreachable).map(Host::name).toList();
     int spare = (all.size() - 1) / 2 - silent.size();
     if (stopped.isEmpty() || stopped.size() <= spare) {
@@ -61,6 +64,7 @@ public record LostQuorums(RunContext context, PlanContext hosts) {
                 AdviceStep.run("start"));
       }
     }
+    empty.retainAll(names);
     if (empty.isEmpty() || empty.size() <= spare) {
       return Optional.empty();
     }

@@ -4,8 +4,10 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.CombinedStages;
@@ -56,6 +58,7 @@ import io.groundwork.controller.component.kafka.migration.MigrationValidation;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
+import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.topics.FullBroker;
 import io.groundwork.controller.component.kafka.topics.FullDisks;
 import io.groundwork.controller.component.kafka.topics.RetentionRelief;
@@ -96,6 +99,11 @@ public final class KafkaComponent implements MemberComponent, InstalledValues, D
   @Override
   public boolean isQuorum() {
     return false;
+  }
+
+  @Override
+  public List<Host> voters(Inventory inventory) {
+    return inventory.with(Controllers.NAME).isEmpty() ? Controllers.hosts(inventory) : List.of();
   }
 
   @Override
@@ -179,7 +187,9 @@ public final class KafkaComponent implements MemberComponent, InstalledValues, D
 
   @Override
   public List<FactRequest<?>> requestsOnEveryHost() {
-    return FormerEnsemble.requests();
+    List<FactRequest<?>> requests = new ArrayList<>(FormerEnsemble.requests());
+    requests.add(new PathState(RecoveryFiles.DIRECTORY));
+    return requests;
   }
 
   @Override
@@ -230,6 +240,17 @@ public final class KafkaComponent implements MemberComponent, InstalledValues, D
     Brokers.of(planContext)
         .ifPresent(all -> phases.addAll(new KafkaPhases(planContext, all).all()));
     ZooKeeperMigration.of(planContext).ifPresent(migration -> phases.addAll(migration.proof()));
+    return phases;
+  }
+
+  /** A reset also removes what an unfinished recovery has added to the unit. */
+  @Override
+  public List<Phase> installedPhases(PlanContext planContext) {
+    List<Phase> phases = new ArrayList<>(phases(planContext));
+    ControllerOnly recovery = new ControllerOnly(planContext);
+    if (!phases.isEmpty() && !recovery.present().isEmpty()) {
+      phases.add(0, recovery.begin(recovery.present()));
+    }
     return phases;
   }
 

@@ -72,7 +72,10 @@ public record ZooKeeperListeners(
           "Add it again. To switch TLS off, set components.security.encryption to none.");
     }
     EncryptionStage present = EncryptionStage.present(members, wanted);
-    return new ZooKeeperListeners(present, wanted, runningPorts(planContext, present));
+    return new ZooKeeperListeners(
+        present,
+        planContext.inventory().keepsStages() ? present : wanted,
+        runningPorts(planContext, present));
   }
 
   private static Map<String, Integer> runningPorts(PlanContext planContext, EncryptionStage stage) {

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.shared.check;
 import io.groundwork.agent.data.DataGuard;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import java.util.regex.MatchResult;
@@ -64,7 +65,13 @@ public final class UnitDropIns {
       return;
     }
     for (String name : directory.entries()) {
-      if (isOfOthers(name)) {
+      if (name.equals(RecoveryFiles.CONTROLLER_ONLY)) {
+        new HostCheck(findings, host, NAME)
+            .warning(
+                unit + " runs only its controller",
+                "an unfinished recovery keeps the broker from leading without its partitions",
+                "Run groundwork recover to its end.");
+      } else if (isOfOthers(name)) {
         new HostCheck(findings, host, NAME)
             .warning(
                 place(unit) + "/" + name + " changes " + unit,
@@ -76,6 +83,8 @@ public final class UnitDropIns {
   }
 
   private static boolean isOfOthers(String name) {
-    return name.endsWith(".conf") && !name.equals(DataGuard.DROP_IN);
+    return name.endsWith(".conf")
+        && !name.equals(DataGuard.DROP_IN)
+        && !name.equals(RecoveryFiles.CONTROLLER_ONLY);
   }
 }

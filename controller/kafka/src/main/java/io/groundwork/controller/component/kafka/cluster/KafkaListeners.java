@@ -73,7 +73,8 @@ public record KafkaListeners(EncryptionStage present, EncryptionStage wanted) {
           "it is missing in the inventory, but the running Kafka cluster uses TLS",
           "Add it again. To switch TLS off, set components.security.encryption to none.");
     }
-    return new KafkaListeners(EncryptionStage.present(members, wanted), wanted);
+    EncryptionStage present = EncryptionStage.present(members, wanted);
+    return new KafkaListeners(present, planContext.inventory().keepsStages() ? present : wanted);
   }
 
   private static void add(RunningProcess process, Collection<EncryptionStage> members) {

@@ -20,13 +20,15 @@ import java.util.stream.Stream;
  * @param controllers the stages of the controllers that have run
  * @param hasControllerData whether the directory of a controller is formatted
  * @param isControllerDisabled whether a controller has run, and no longer starts at boot
+ * @param isKept whether the run leaves the members in their stages
  */
 public record MigrationState(
     MetadataStage wanted,
     Set<MetadataStage> brokers,
     Set<MetadataStage> controllers,
     boolean hasControllerData,
-    boolean isControllerDisabled) {
+    boolean isControllerDisabled,
+    boolean isKept) {
   private static final Function<PlanContext, MigrationState> READ = MigrationState::read;
 
   /** Reads the state from the facts of the hosts that take part in the run. */
@@ -64,7 +66,8 @@ public record MigrationState(
         Collections.unmodifiableSet(brokers),
         Collections.unmodifiableSet(controllers),
         hasData,
-        isDisabled);
+        isDisabled,
+        planContext.inventory().keepsStages());
   }
 
   /** Returns the stage that an inventory asks for. */

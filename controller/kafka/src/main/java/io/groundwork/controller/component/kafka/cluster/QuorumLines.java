@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.recovery.QuorumStateFile;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.JsonField;
 import io.groundwork.controller.component.PlanContext;
@@ -10,6 +11,7 @@ import io.groundwork.inventory.Host;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -36,10 +38,21 @@ public final class QuorumLines {
    * adopted and combined ones are asked.
    */
   static boolean isDynamic(Host host, Facts facts) {
-    return pathsToInspect(host).stream()
-        .flatMap(path -> facts.answer(new PathState(path)).optionalText().stream())
+    return states(host, facts)
         .flatMap(text -> JsonField.first("data_version", text).stream())
         .anyMatch(version -> version.matches("[1-9][0-9]*"));
+  }
+
+  private static Stream<String> states(Host host, Facts facts) {
+    return pathsToInspect(host).stream()
+        .flatMap(path -> facts.answer(new PathState(path)).optionalText().stream());
+  }
+
+  /** Returns the ids of the static voters on the disk of a controller that has a new system. */
+  static Set<Integer> storedVoters(Host host, Facts facts) {
+    return Controllers.process(host, facts).launch() != null
+        ? Set.of()
+        : states(host, facts).findFirst().map(QuorumStateFile::staticVoters).orElse(Set.of());
   }
 
   /**
@@ -97,7 +110,25 @@ public final class QuorumLines {
         .map(RunningProcess::voters)
         .filter(voters -> !voters.isEmpty())
         .findFirst()
-        .orElse(List.of());
+        .orElseGet(() -> ofDisks(planContext, controllers));
+  }
+
+  /**
+   * Once all machines were reinstalled, the disks have the ids, and the inventory has the
+   * addresses. A voter that the inventory lacks stays in the list, so that the review refuses a
+   * smaller quorum.
+   */
+  private static List<String> ofDisks(PlanContext planContext, List<Host> controllers) {
+    Map<Integer, String> voters = new TreeMap<>();
+    for (Host host : controllers) {
+      storedVoters(host, planContext.facts(host)).forEach(id -> voters.put(id, id + "@unknown"));
+    }
+    for (Controller each : Controllers.of(planContext).map(Controllers::all).orElse(List.of())) {
+      voters.computeIfPresent(
+          each.id(),
+          (id, unknown) -> id + "@" + address(planContext, each.listeners(), each.host()));
+    }
+    return List.copyOf(voters.values());
   }
 
   /**

@@ -74,6 +74,9 @@ public final class ZooKeeperMigration {
 
   /** Checks whether members must go through steps to reach the inventory's stage. */
   public static boolean isPending(MigrationState state) {
+    if (state.isKept()) {
+      return false;
+    }
     return switch (state.wanted()) {
       case ZOOKEEPER ->
           state.hasControllers()
@@ -120,7 +123,8 @@ public final class ZooKeeperMigration {
       case ZOOKEEPER -> List.of();
       case BRIDGED, MIGRATING -> List.of(gates(reached(Point.COPIED)));
       case KRAFT ->
-          (state.isWayBackClosed() && (state.hasMigratingController() || controllers.isFixed()))
+          ((state.isWayBackClosed() || state.isKept())
+                  && (state.hasMigratingController() || controllers.isFixed()))
               ? List.of()
               : List.of(gates(reached(Point.FINISHED)));
     };

@@ -7,17 +7,17 @@ import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
 import io.groundwork.agent.query.RecoveryQuery;
+import io.groundwork.agent.recovery.QuorumStateFile;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
+import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
-import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
-import io.groundwork.controller.component.kafka.cluster.QuorumLines;
+import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.report.Event.Finding;
@@ -51,7 +51,9 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
                     each.host(),
                     each.component(),
                     each.id(),
-                    MetadataDirectory.withDataDir(each.settings())))
+                    each.isCombined()
+                        ? directoryOfBroker(each.host())
+                        : MetadataDirectory.withDataDir(each.settings())))
         .toList();
   }
 
@@ -60,17 +62,20 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
     return Brokers.of(hosts).stream()
         .flatMap(brokers -> brokers.all().stream())
         .filter(each -> !hosts.isUnreachable(each.host()) && !each.settings().combined())
+        // What a broker of ZooKeeper has is left from an earlier migration.
+        .filter(each -> each.process().stage() != MetadataStage.ZOOKEEPER)
         .map(
-            each -> {
-              KafkaSettings settings = each.settings();
-              String directory =
-                  settings
-                      .properties()
-                      .getOrDefault(RunningProcess.METADATA_DIR, settings.logDirs().get(0));
-              return new CopyHolder(each.host(), Broker.NAME, each.id(), List.of(directory));
-            })
+            each ->
+                new CopyHolder(each.host(), Broker.NAME, each.id(), directoryOfBroker(each.host())))
         .filter(each -> !facts(each.host()).isUnreadable(each.logDirectory()))
         .toList();
+  }
+
+  /** The copy stays in its log directory when the inventory lists another one first. */
+  private List<String> directoryOfBroker(Host host) {
+    String first = LogDirectoryChange.of(host, facts(host)).inKafkasOrder().get(0);
+    return List.of(
+        Broker.settings(host).properties().getOrDefault(RunningProcess.METADATA_DIR, first));
   }
 
   @Override
@@ -114,44 +119,40 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
 
   @Override
   public Optional<Finding> obstacle(MetadataCopy newest) {
-    Set<Integer> unlisted = new TreeSet<>(newest.voters().keySet());
+    Set<Integer> unlisted =
+        new TreeSet<>(isStatic(newest) ? newest.electors() : newest.voters().keySet());
     members().forEach(each -> unlisted.remove(each.id()));
     if (!unlisted.isEmpty()) {
       return refusal(
-          null,
           "the metadata have the voters " + unlisted + ", which the inventory lacks",
           "they may still run, and would be a second quorum",
           "Put their hosts back into the inventory, and name those that are lost with --gone.");
-    } else if (isStatic(newest) && QuorumLines.staticVoters(hosts).isEmpty()) {
+    } else if (isStatic(newest)
+        && !newest.electors().isEmpty()
+        && !newest.electors().containsAll(ids())) {
       return refusal(
-          null,
-          "the quorum has static voters, and no host has their list any more",
-          "the metadata do not have it either",
-          "Start one of the former machines, and run the command again.");
+          "the metadata have the static voters "
+              + newest.electors()
+              + ", but the inventory has "
+              + ids(),
+          "the members of a static quorum cannot change",
+          "Remove the other controllers from the inventory.");
     } else if (StorageFormat.clusterIds(hosts).size() != 1) {
       return refusal(
-          null,
           "the meta.properties of the hosts have the cluster ids "
               + StorageFormat.clusterIds(hosts),
           "the controllers need the one id of the brokers' data",
           "Put the files of this cluster back, and move those of any other away.");
     }
-    return controllers.reachable().stream()
-        .filter(Controller::isCombined)
-        .filter(each -> !PartitionDirectories.unmarked(each.host(), facts(each.host())).isEmpty())
-        .findFirst()
-        .flatMap(
-            each ->
-                refusal(
-                    each.name(),
-                    "the controller runs in the process of a broker that has lost its partitions",
-                    "that broker would start before the quorum has taken it out of the ISRs, and could lead with empty partitions",
-                    "Put its log directories back. If the other voters are a majority, switch this machine off and name it with --gone. Otherwise see docs/limits.md."));
+    return Optional.empty();
   }
 
-  private static Optional<Finding> refusal(
-      @Nullable String host, String seen, String why, String action) {
-    return Optional.of(Finding.error(host, QuorumSurvey.CHECK, seen, why, action));
+  private List<Integer> ids() {
+    return controllers.all().stream().map(Controller::id).toList();
+  }
+
+  private static Optional<Finding> refusal(String seen, String why, String action) {
+    return Optional.of(Finding.error(null, QuorumSurvey.CHECK, seen, why, action));
   }
 
   private Facts facts(Host host) {
@@ -184,15 +185,10 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
         Map.entry(new Part(member.logDirectory(), "meta.properties", Content.IDENTITY), text));
   }
 
-  /** Kafka's two formats of the file stand for static and for dynamic voters. */
   @Override
   public Map<String, String> epochFiles(CopyHolder member, MetadataCopy newest, int epoch) {
-    String format =
-        isStatic(newest)
-            ? "\"clusterId\":\"\",\"appliedOffset\":0,\"currentVoters\":[],\"data_version\":0"
-            : "\"votedDirectoryId\":\"AAAAAAAAAAAAAAAAAAAAAA\",\"data_version\":1";
     return Map.of(
         folders(member).get(0).path() + "/quorum-state",
-        "{\"leaderId\":-1,\"leaderEpoch\":" + epoch + ",\"votedId\":-1," + format + "}");
+        QuorumStateFile.beforeElection(epoch, isStatic(newest) ? ids() : List.of()));
   }
 }

@@ -16,6 +16,7 @@ import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,38 @@ public record LostPartitions(
     return partitions.stream()
         .map(PartitionReplicas::topic)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns those partitions for which a serving broker is among the given ones. */
+  public LostPartitions servedBy(Map<String, Set<Integer>> brokersByPartition) {
+    return new LostPartitions(
+        hosts,
+        brokers,
+        state,
+        all.stream()
+            .filter(
+                each -> isAnyServing(brokersByPartition.getOrDefault(each.toString(), Set.of())))
+            .toList());
+  }
+
+  private boolean isAnyServing(Collection<Integer> ids) {
+    return ids.stream()
+        .anyMatch(
+            id -> state.registeredBrokers().contains(id) && !brokers.unreachable().contains(id));
+  }
+
+  /** Returns the topics that a stopped broker could lead without their data if it started now. */
+  public Set<String> endangeredBy(Host host, NodeQueries nodeQueries) throws UnreadableException {
+    int id = brokers.brokerOn(host.name()).id();
+    PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
+    return topics(
+        state.partitions().stream()
+            .filter(
+                each ->
+                    each.inSync().contains(id)
+                        && !isAnyServing(each.inSync())
+                        && !there.holds(each))
+            .toList());
   }
 
   private SurvivorElection election() {
@@ -123,9 +156,10 @@ public record LostPartitions(
     public Verdict run(NodeChanges nodeChanges) {
       try {
         LostPartitions now = read(accepted.hosts(), brokers(), nodeChanges);
-        Set<String> topics = accepted.topics();
+        Set<String> names =
+            accepted.all().stream().map(String::valueOf).collect(Collectors.toSet());
         List<PartitionReplicas> left =
-            now.all().stream().filter(each -> topics.contains(each.topic())).toList();
+            now.all().stream().filter(each -> names.contains(each.toString())).toList();
         return now.election().run(left, Map.of(), nodeChanges);
       } catch (UnreadableException e) {
         return new Verdict.NotYet(e.why());

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
@@ -28,9 +29,13 @@ import java.util.stream.Collectors;
  * @param proofs show that the copy is older than the brokers' data
  * @param doubts by topic. They may have another cause, such as a directory that was left behind
  * @param withoutInSync the partitions that none of their in-sync replicas has any more
+ * @param inSyncOn by partition, the ids of its in-sync replicas that have all committed messages
  */
 public record NewerPartitions(
-    List<String> proofs, Map<String, String> doubts, Set<String> withoutInSync) {
+    List<String> proofs,
+    Map<String, String> doubts,
+    Set<String> withoutInSync,
+    Map<String, Set<Integer>> inSyncOn) {
   private static final int READ_MILLIS = 300_000;
 
   public boolean isEmpty() {
@@ -42,10 +47,13 @@ public record NewerPartitions(
       QuorumSurvey survey, SurvivingCopy chosen, PlanContext hosts, NodeQueries nodeQueries)
       throws UnreadableException {
     NewerPartitions found =
-        new NewerPartitions(new ArrayList<>(), new TreeMap<>(), new TreeSet<>());
+        new NewerPartitions(new ArrayList<>(), new TreeMap<>(), new TreeSet<>(), new HashMap<>());
+    MetadataStage stage = MigrationState.wanted(hosts.inventory());
+    // While the controllers lead, ZooKeeper may lag behind: they bring it up to date.
     boolean isRetired =
         survey.quorum().name().equals(ZooKeeper.NAME)
-            && !MigrationState.wanted(hosts.inventory()).usesZooKeeper();
+            && (!stage.usesZooKeeper()
+                || (stage.hasControllers() && chosen.copy().kafka().followsControllers()));
     if (isRetired || hosts.hostsWith(Broker.NAME).isEmpty()) {
       return found;
     }
@@ -104,6 +112,8 @@ public record NewerPartitions(
                 name,
                 "the copy counts %s as in sync for %s, but it lacks committed messages"
                     .formatted(broker.name(), name));
+          } else {
+            inSyncOn.computeIfAbsent(name, key -> new TreeSet<>()).add(broker.id());
           }
         });
   }

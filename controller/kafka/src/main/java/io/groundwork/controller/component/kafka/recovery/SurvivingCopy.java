@@ -29,7 +29,9 @@ public record SurvivingCopy(
             whole.knownEpoch(),
             whole.files(),
             whole.voters(),
-            new KafkaState(kafka.clusterId(), Map.of(), kafka.nextProducerId()),
+            whole.electors(),
+            new KafkaState(
+                kafka.clusterId(), Map.of(), kafka.nextProducerId(), kafka.followsControllers()),
             whole.problem()),
         kafka.partitions().values().stream()
             .map(KnownPartition::topicId)

@@ -33,7 +33,13 @@ class NewerPartitionsTest {
   private static MetadataCopy copy(long offset, String partition, String topicId) {
     var partitions = Map.of(partition, new KnownPartition(topicId, 3, List.of(0, 1)));
     return new MetadataCopy(
-        new LogEnd(1, offset), 1, Map.of(), Map.of(), new KafkaState("", partitions, 2000), null);
+        new LogEnd(1, offset),
+        1,
+        Map.of(),
+        Map.of(),
+        List.of(),
+        new KafkaState("", partitions, 2000, false),
+        null);
   }
 
   private void store(String host, String topicId, long end, long watermark, long producerId) {
@@ -58,7 +64,9 @@ class NewerPartitionsTest {
     store("node2", "first", 40, 40, 1999);
     store("node3", "first", 10, 10, -1);
 
-    assertThat(find()).isEqualTo(new NewerPartitions(List.of(), Map.of(), Set.of()));
+    assertThat(find())
+        .isEqualTo(
+            new NewerPartitions(List.of(), Map.of(), Set.of(), Map.of("orders-0", Set.of(0, 1))));
   }
 
   @Test
