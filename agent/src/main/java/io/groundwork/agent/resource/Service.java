@@ -108,6 +108,10 @@ public record Service(String unit, List<String> inputs, String record, String ma
     };
   }
 
+  private static boolean isAtRest(UnitState state) {
+    return state.active().equals("inactive") || state.active().equals("failed");
+  }
+
   private static String disabled(UnitState state) {
     return state.enabled().isEmpty() ? state.load() : state.enabled();
   }
@@ -176,10 +180,6 @@ public record Service(String unit, List<String> inputs, String record, String ma
       if (drift.has(Drift.RUNNING)) {
         Systemctl.run(node, "stop", unit);
       }
-    }
-
-    private static boolean isAtRest(UnitState state) {
-      return state.active().equals("inactive") || state.active().equals("failed");
     }
   }
 
@@ -253,10 +253,6 @@ public record Service(String unit, List<String> inputs, String record, String ma
         throw new IOException(
             unit + " did not stop cleanly, its state is failed; check its journal");
       }
-    }
-
-    private static boolean isAtRest(UnitState state) {
-      return state.active().equals("inactive") || state.active().equals("failed");
     }
   }
 }

@@ -1,7 +1,11 @@
 package io.groundwork.controller.component;
 
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 
 /** Formats properties so that {@link java.util.Properties} reads back the same values. */
@@ -48,5 +52,16 @@ public final class PropertiesFormat {
       leading &= c == ' ';
     }
     return out.toString();
+  }
+
+  /** Reads a text that Groundwork has rendered, as its service will. */
+  public static Properties parse(String text) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return properties;
   }
 }

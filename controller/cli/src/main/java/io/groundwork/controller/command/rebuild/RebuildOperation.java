@@ -195,9 +195,8 @@ public final class RebuildOperation implements Operation {
   public static List<MemberRecovery> recoveries(
       RunContext context, Inventory all, PlanContext rest, Host host) {
     List<MemberRecovery> recoveries = new ArrayList<>();
-    for (Component component : context.runInputs().components().values()) {
-      if (host.has(component.schema().name())
-          && component instanceof ClusteredComponent clustered) {
+    for (Component component : context.components(host)) {
+      if (component instanceof ClusteredComponent clustered) {
         recoveries.add(clustered.recovery(all, rest, host));
       }
     }

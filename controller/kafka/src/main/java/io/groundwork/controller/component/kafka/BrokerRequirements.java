@@ -40,7 +40,7 @@ final class BrokerRequirements {
     KafkaSettings settings = Broker.settings(host);
     HostRequirements requirements =
         new HostRequirements()
-            .archive(archive(host))
+            .archive(archive(Broker.settings(host), host))
             .data(MetadataDirectory.withLogDirs(settings), DataDirectory.Kind.MEMBER, Broker.UNIT)
             .heap(settings.heap().bytes())
             .properties(settings.properties())
@@ -67,15 +67,14 @@ final class BrokerRequirements {
     return host.name().equals(inventory.once(QUERY_HOST)) ? requirements.probe() : requirements;
   }
 
-  private static ArchiveSpec archive(Host host) {
-    KafkaSettings settings = Broker.settings(host);
+  static ArchiveSpec archive(KafkaSettings kafka, Host host) {
     return new ArchiveSpec(
             Broker.NAME,
-            settings.version().toString(),
-            settings.archive(),
-            settings.sha512(),
-            settings.sha256(),
-            host.name())
-        .downloadedOn(settings.download());
+            kafka.version().toString(),
+            kafka.archive(),
+            kafka.sha512(),
+            kafka.sha256(),
+            host.has(Broker.NAME) ? host.name() : null)
+        .downloadedOn(kafka.download());
   }
 }

@@ -2,13 +2,11 @@ package io.groundwork.controller.component.kafka;
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.FactRequest;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
-import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.ControllerTakeover;
@@ -54,18 +52,8 @@ final class ControllerRequirements {
     return inventory.with(Broker.NAME).isEmpty()
         ? withProbe
         : Plugins.require(
-            withProbe.archive(archive(inventory, host)), Controllers.kafka(inventory, host), host);
-  }
-
-  private static ArchiveSpec archive(Inventory inventory, Host host) {
-    KafkaSettings kafka = Controllers.kafka(inventory, host);
-    return new ArchiveSpec(
-            Broker.NAME,
-            kafka.version().toString(),
-            kafka.archive(),
-            kafka.sha512(),
-            kafka.sha256(),
-            host.has(Broker.NAME) ? host.name() : null)
-        .downloadedOn(kafka.download());
+            withProbe.archive(BrokerRequirements.archive(Controllers.kafka(inventory, host), host)),
+            Controllers.kafka(inventory, host),
+            host);
   }
 }

@@ -9,6 +9,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.kafka.PropertyOverrides.OverridingValue;
 import io.groundwork.controller.component.kafka.broker.BrokerService;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -23,9 +24,6 @@ import io.groundwork.controller.component.kafka.partitions.StoredSettingCommand;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +144,8 @@ final class ValuesInForce {
     if (!wanted.isEmpty()) {
       // Groundwork adds its own listeners to some values.
       Properties file =
-          parse(BrokerService.of(planContext, brokers).text(broker, brokers.protocol().first()));
+          PropertiesFormat.parse(
+              BrokerService.of(planContext, brokers).text(broker, brokers.protocol().first()));
       wanted.keySet().retainAll(file.stringPropertyNames());
       wanted.replaceAll(file::getProperty);
     }
@@ -157,16 +156,6 @@ final class ValuesInForce {
         broker.servers(),
         broker.process().isListening(),
         wanted);
-  }
-
-  private static Properties parse(String text) {
-    Properties properties = new Properties();
-    try {
-      properties.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return properties;
   }
 
   /** A controller gets some of the brokers' properties, too. */

@@ -1,9 +1,7 @@
 package io.groundwork.controller.component.kafka.broker;
 
 import io.groundwork.controller.component.HostCheck;
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
+import io.groundwork.controller.component.PropertiesFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +22,7 @@ final class ListenerCheck {
   private ListenerCheck() {}
 
   static void check(HostCheck check, String text) {
-    Properties properties = new Properties();
-    try {
-      properties.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Properties properties = PropertiesFormat.parse(text);
     Set<String> wrong = new TreeSet<>();
     Map<String, String> listeners = listeners(properties, "listeners", wrong);
     Map<String, String> advertised = listeners(properties, "advertised.listeners", wrong);

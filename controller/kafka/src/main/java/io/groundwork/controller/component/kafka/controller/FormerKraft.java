@@ -9,11 +9,9 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
-import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -66,11 +64,6 @@ public record FormerKraft(FormerProcess process, Version version) {
 
   private static Refusal refuse(String why, String next) {
     return new Refusal("KRaft cannot be taken over", why, next);
-  }
-
-  /** Returns the voters that its file names, as ID@HOST:PORT; none for a dynamic quorum. */
-  public List<String> voters() {
-    return new StartedProperties(true, process.properties()).list(Controllers.VOTERS);
   }
 
   /** Returns the port of a controller that is not refused. */

@@ -14,10 +14,10 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerRegistered;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
-import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
+import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.inventory.Host;
@@ -218,7 +218,7 @@ public final class PartitionMoveSteps {
   /** Passes when the layout has been read. */
   private record PartitionsLocated(
       PartitionMoveSteps steps, List<String> topics, Consumer<Answer.Layout> told)
-      implements KafkaGate {
+      implements MetadataGate {
     @Override
     public Brokers brokers() {
       return steps.brokers;
@@ -235,15 +235,11 @@ public final class PartitionMoveSteps {
     }
 
     @Override
-    public Verdict check(NodeQueries nodeQueries) {
-      try {
-        Answer.Layout layout = steps.layout(topics, nodeQueries);
-        told.accept(layout);
-        return new Verdict.Pass(
-            layout.partitions().size() + " partitions on brokers " + layout.brokers());
-      } catch (UnreadableException e) {
-        return e.verdict();
-      }
+    public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
+      Answer.Layout layout = steps.layout(topics, nodeQueries);
+      told.accept(layout);
+      return new Verdict.Pass(
+          layout.partitions().size() + " partitions on brokers " + layout.brokers());
     }
   }
 }

@@ -5,7 +5,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafka.cluster.KafkaGate;
+import io.groundwork.controller.component.kafka.cluster.MetadataGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.report.Format;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Passes when the disks have room for the replicas of the next batch of moves. It waits only for
  * space that brokers are about to free, by deleting the replicas of earlier batches.
  */
-public record SpaceAvailable(Brokers brokers, List<Arrival> arrivals) implements KafkaGate {
+public record SpaceAvailable(Brokers brokers, List<Arrival> arrivals) implements MetadataGate {
   /** The advice for a disk that is too small. */
   public static final String ACTION =
       "Free some space there, shorten the retention of topics, or add a log directory or a broker.";
@@ -69,21 +69,18 @@ public record SpaceAvailable(Brokers brokers, List<Arrival> arrivals) implements
   }
 
   @Override
-  public Verdict check(NodeQueries nodeQueries) {
+  public Verdict evaluate(NodeQueries nodeQueries) throws UnreadableException {
     Map<Integer, List<Arrival>> byBroker =
         arrivals.stream()
             .filter(arrival -> arrival.bytes() > 0)
             .collect(Collectors.groupingBy(Arrival::broker, TreeMap::new, Collectors.toList()));
-    try {
-      for (Map.Entry<Integer, List<Arrival>> each : byBroker.entrySet()) {
-        Verdict closed = check(brokers.withId(each.getKey()), each.getValue(), nodeQueries);
-        if (closed != null) {
-          return closed;
-        }
+    for (Map.Entry<Integer, List<Arrival>> each : byBroker.entrySet()) {
+      Verdict closed = check(brokers.withId(each.getKey()), each.getValue(), nodeQueries);
+      if (closed != null) {
+        return closed;
       }
-    } catch (UnreadableException e) {
-      return e.verdict();
     }
+
     return new Verdict.Pass("room for " + Format.bytes(bytes(arrivals)));
   }
 

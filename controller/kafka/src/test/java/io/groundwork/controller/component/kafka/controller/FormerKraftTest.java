@@ -32,7 +32,6 @@ class FormerKraftTest {
 
     assertThat(controller.refusal()).isNull();
     assertThat(controller.controllerPort()).isEqualTo(9095);
-    assertThat(controller.voters()).containsExactly("9991@a:9093", "9992@b:9093");
     assertThat(controller.controllerProperties(brokers, "node1", "10.77.0.11"))
         .isEqualTo(
             Map.of(
