@@ -93,9 +93,11 @@ final class DataFiles {
   }
 
   /** Returns the names of the transaction logs that ZooKeeper is known to need. */
-  List<String> needed(QuorumLogs logs, Collection<String> snapshots) throws IOException {
+  List<String> needed(QuorumLogs logs, Collection<String> snapshots, String logFolder)
+      throws IOException {
     return Stream.concat(
-            logs.neededAtStop(node).stream(), logs.neededSinceStart(snapshots, node).stream())
+            logs.neededAtStop(node).stream(),
+            logs.neededSinceStart(snapshots, logFolder, node).stream())
         .toList();
   }
 

@@ -92,7 +92,7 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
     NavigableMap<Long, String> present = byZxid(logs, LOG);
     NavigableMap<Long, String> snapshots = byZxid(directories.get(0), SNAPSHOT);
     if (!present.isEmpty()) {
-      needed.addAll(files.needed(NOTED, snapshots.values()));
+      needed.addAll(files.needed(NOTED, snapshots.values(), logs + "/" + VERSION));
     }
     needed.removeAll(Set.copyOf(files.names(logs, VERSION)));
     // Within an epoch, the ids of transactions have no gaps.

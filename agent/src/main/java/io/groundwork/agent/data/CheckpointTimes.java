@@ -6,11 +6,14 @@ import io.groundwork.agent.store.RecordKind;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Recognizes an old backup after a crash of the machine, which leaves no {@link OffsetsAtStop}. A
  * broker writes the checkpoint of each log directory every five seconds. So a directory is an old
- * copy, or its disk had failed, if the broker's own log goes on long after that checkpoint.
+ * copy only if the broker's own log goes on long after that checkpoint. But a disk that hung, or a
+ * log rotation at boot, looks the same. So the checkpoint must also be older than at the broker's
+ * start, or have been put in place (ctime) long after it was written (mtime).
  *
  * <p>A broker writes no checkpoint until it has recovered its logs. The {@link DataGuard} therefore
  * notes their times at each start, and deletes the note at the stop.
@@ -26,7 +29,7 @@ public final class CheckpointTimes {
       """
       checkpoints=$record-checkpoints
       boot=boot=$(cat /proc/sys/kernel/random/boot_id)
-      written() { timeout -s KILL 5 stat -c %Y "$1" 2>/dev/null || echo 0; }
+      written() { timeout -s KILL 5 stat -c "${2:-%Y}" "$1" 2>/dev/null || echo 0; }
       has_crashed() { grep -qsx format=1 "$checkpoints" && ! grep -qxF "$boot" "$checkpoints"; }
 
       # With another interval than Kafka's default, the age of a checkpoint proves nothing.
@@ -46,6 +49,8 @@ public final class CheckpointTimes {
         grep '^[0-9]' "$checkpoints" | while read -r at_start path; do
           now=$(written "$path/replication-offset-checkpoint")
           [ "$now" != "$at_start" ] && [ $((alive - now)) -gt 600 ] || continue
+          placed=$(written "$path/replication-offset-checkpoint" %Z)
+          [ "$now" -lt "$at_start" ] || [ $((placed - now)) -gt 600 ] || continue
           awk 'NF == 3 { print $1 "-" $2 }' "$path/replication-offset-checkpoint" 2>/dev/null | while read -r partition; do
             [ ! -d "$path/$partition" ] || { echo "$path" && break; }
           done
@@ -68,14 +73,23 @@ public final class CheckpointTimes {
                         ? List.<String>of()
                         : RecordKind.DATA_CHECKPOINTS.lines(text))
             .orElse(List.of());
-    if (noted.stream().noneMatch(line -> line.endsWith(" " + directory))
-        || noted.contains("boot=" + node.sysctl("kernel.random.boot_id"))) {
+    long atStart =
+        noted.stream()
+            .filter(line -> line.matches("[0-9]{1,18} " + Pattern.quote(directory)))
+            .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
+            .findFirst()
+            .orElse(-1);
+    if (atStart < 0 || noted.contains("boot=" + node.sysctl("kernel.random.boot_id"))) {
       return false;
     }
-    long now = written(directory + "/" + CHECKPOINT, node);
+    String checkpoint = directory + "/" + CHECKPOINT;
+    long now = written(checkpoint, node);
     return now > 0
-        && !noted.contains(now + " " + directory)
+        && now != atStart
         && written(SERVER_LOG, node) - now > TOLERANCE_SECONDS
+        && (now < atStart
+            || node.files(checkpoint).stream()
+                .anyMatch(file -> file.changedMillis() / 1000 - now > TOLERANCE_SECONDS))
         && node.list(directory).stream()
             .anyMatch(ReplicaLogs.highWatermarks(directory, node)::containsKey);
   }

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
  * <p>The {@link DataGuard} keeps it. Each line is a pattern that some file in the member's
  * directories must match: any log while the member runs, and each needed one after its stop. The
  * lines {@code #started} name the snapshot and the logs with which ZooKeeper runs. It needs these
- * logs until it writes another snapshot.
+ * logs until it writes another snapshot. It also deletes logs itself: an empty last one when it
+ * starts, and those behind a log that a leader has it truncate.
  */
 public record QuorumLogs(String unit) {
 
@@ -40,26 +41,33 @@ public record QuorumLogs(String unit) {
       """
       member=$1
       logs=$record-logs.$1
-      # Prints the names that match a pattern in the member's directories, and are newer than a file.
+      # Prints the names that match a pattern in the member's directories, and pass a test if one is named.
       stored() {
         while IFS=$tab read -r _ _ unit use _ _ _ _ _ path; do
           [ "$unit/$use" != "$member/used" ] || for file in "$path"/$1; do
-            [ ! -f "$file" ] || { [ $# = 2 ] && [ ! "$file" -nt "$2" ]; } || echo "${file##*/}"
+            [ ! -f "$file" ] || ! "${2:-true}" || echo "${file##*/}"
           done
         done <"$record"
       }
+      is_filled() { [ -s "$file" ]; }
+      is_new() { [ "$file" -nt "$logs" ]; }
+
       # Prints the logs with which ZooKeeper has started, unless it has written a snapshot since.
       started_logs() {
         snapshot=$(sed -n 's/^#started snapshot/snapshot/p' "$logs")
         [ -n "$snapshot" ] && [ -n "$(stored "version-2/$snapshot")" ] || return 0
-        [ -n "$(stored 'version-2/snapshot.*' "$logs")" ] || sed -n 's,^#started log,version-2/log,p' "$logs"
+        [ -z "$(stored 'version-2/snapshot.*' is_new)" ] || return 0
+        sed -n 's,^#started log,version-2/log,p' "$logs" | tac | while read -r name; do
+          [ -z "$(stored "$name" is_new)" ] || break
+          echo "$name"
+        done
       }
 
       # Prints the patterns that no file matches: noted ones, and the log that ZooKeeper writes.
       lost_logs() {
         {
           ! grep -qsx format=1 "$logs" || { grep / "$logs"; started_logs; }
-          [ -z "${MAINPID-}" ] || readlink /proc/"$MAINPID"/fd/* | sed -n 's,.*/\\(version-2/log\\.[0-9a-f]*\\) (deleted)$,\\1,p'
+          [ -z "${MAINPID-}" ] || find /proc/"$MAINPID"/fd -perm -u+w -printf '%l\\n' 2>/dev/null | sed -n 's,.*/\\(version-2/log\\.[0-9a-f]*\\) (deleted)$,\\1,p'
         } | while IFS= read -r pattern; do
           [ -n "$(stored "$pattern")" ] || echo "$pattern"
         done
@@ -67,7 +75,7 @@ public record QuorumLogs(String unit) {
 
       # ZooKeeper reads its newest snapshot, the logs after it, and the last one before it.
       needed_files() {
-        { stored 'version-2/snapshot.*' && stored 'version-2/log.*'; } |
+        { stored 'version-2/snapshot.*' && stored 'version-2/log.*' is_filled; } |
           awk -F. '$2 ~ /^[0-9a-f]+$/ && ($1 != "log" || NF == 2) { printf "%16s %s\\n", $2, $0 }' | LC_ALL=C sort -r |
           awk '$2 ~ /^snapshot/ { if (!last) print $2; last = 1; next } { print $2; if (last) exit }'
       }
@@ -113,9 +121,12 @@ public record QuorumLogs(String unit) {
         .toList();
   }
 
-  /** Returns the logs with which ZooKeeper has started, unless it has written a snapshot since. */
-  public List<String> neededSinceStart(Collection<String> snapshots, NodeView node)
-      throws IOException {
+  /**
+   * Returns the logs with which ZooKeeper has started, up to one that it has changed since; none
+   * after a new snapshot.
+   */
+  public List<String> neededSinceStart(
+      Collection<String> snapshots, String logFolder, NodeView node) throws IOException {
     PathStatus note = node.stat(file());
     List<String> names =
         ReplicaLogs.matches(file(), STARTED, node).map(each -> each.group(1)).toList();
@@ -127,9 +138,20 @@ public record QuorumLogs(String unit) {
       }
       hasItsSnapshot |= names.contains(path.substring(path.lastIndexOf('/') + 1));
     }
-    return hasItsSnapshot
-        ? names.stream().filter(name -> name.matches("log\\.[0-9a-f]{1,15}")).toList()
-        : List.of();
+    if (note == null || !hasItsSnapshot) {
+      return List.of();
+    }
+    List<String> needed = new ArrayList<>();
+    // The newest log comes first.
+    for (String name :
+        names.stream().filter(each -> each.matches("log\\.[0-9a-f]{1,15}")).toList()) {
+      PathStatus log = node.stat(logFolder + "/" + name);
+      if (log != null && log.mtimeMillis() > note.mtimeMillis()) {
+        needed.clear();
+      }
+      needed.add(name);
+    }
+    return needed;
   }
 
   /** Returns the names of the deleted logs into which the running member still writes. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,21 @@ class CheckpointTimesTest {
     Files.writeString(note, sample);
     assertThat(OffsetsAtStop.OF_BROKER.outdated("/data", host.view()))
         .isEqualTo(isOld ? List.of(CheckpointTimes.CHECKPOINT) : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-9000, false", "2000, true"})
+  void aDiskThatHungIsNoBackupButOneThatWentBackIs(long start, boolean isOld) throws Exception {
+    long now = Instant.now().getEpochSecond();
+    host.write(CHECKPOINT, "0\n1\norders 0 600\n", now);
+    host.write("/var/log/kafka/server.log", "", now + 4000);
+    String crashed = "format=1\nboot=earlier\n" + (now + start) + " ";
+
+    Files.writeString(note, crashed + host.at("/data") + "\n");
+    assertThat(host.guard().lines()).hasSize(isOld ? 1 : 0);
+
+    Files.writeString(note, crashed + "/data\n");
+    assertThat(CheckpointTimes.isOlderThanCrash("/data", host.view())).isEqualTo(isOld);
   }
 
   @Test

@@ -145,7 +145,7 @@ class DataGuardTest {
   private RecordedDirectory zooKeeperWith(String... names) throws IOException {
     Files.createDirectory(data.resolve("version-2"));
     for (String name : names) {
-      Files.createFile(data.resolve("version-2/" + name));
+      Files.writeString(data.resolve("version-2/" + name), "data");
     }
     return entry(Kind.MEMBER, ZOOKEEPER, fileSystem("nothing"));
   }

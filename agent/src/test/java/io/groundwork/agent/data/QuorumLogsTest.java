@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.damage.DamagedFileSearch;
 import io.groundwork.agent.query.DamagedFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class QuorumLogsTest {
   void startTheMember(@TempDir Path root) throws Exception {
     host = new GuardedHost(root, QuorumLogs.ZOOKEEPER);
     for (String name : List.of("snapshot.0", "log.100000001", "log.200000001")) {
-      host.write(FOLDER + name, "", 1000);
+      host.write(FOLDER + name, "data", 1000);
     }
     assertThat(host.guard()).isEmpty();
   }
@@ -85,6 +86,29 @@ class QuorumLogsTest {
   void aLeaderMayTruncateItsLogs() throws Exception {
     Files.delete(host.at(FOLDER + "log.200000001"));
     snapshot("100000007");
+
+    assertThat(missing()).isEmpty();
+    assertThat(host.guard()).isEmpty();
+  }
+
+  @Test
+  void theLeaderMayFailBetweenTheTruncationAndTheSnapshot() throws Exception {
+    host.write(FOLDER + "log.100000001", "cut", Instant.now().getEpochSecond() + 60);
+    Files.delete(host.at(FOLDER + "log.200000001"));
+
+    assertThat(missing()).isEmpty();
+    assertThat(host.guard()).isEmpty();
+  }
+
+  @Test
+  void zooKeeperMayDeleteTheEmptyLogThatAPowerCutLeft() throws Exception {
+    Path empty = host.write(FOLDER + "log.300000001", "", 1000);
+    assertThat(host.guard()).isEmpty();
+    try (InputStream open = Files.newInputStream(empty)) {
+      assertThat(open.read()).isNegative();
+      Files.delete(empty);
+      assertThat(host.guard("--running")).isEmpty();
+    }
 
     assertThat(missing()).isEmpty();
     assertThat(host.guard()).isEmpty();

@@ -45,7 +45,7 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
 
   /** Returns the error about a running ZooKeeper member that has lost a log. */
   public static Optional<Finding> lostWhileRunning(
-      String host, List<String> directories, NodeQueries nodeQueries) {
+      String host, int members, List<String> directories, NodeQueries nodeQueries) {
     String unit = QuorumLogs.ZOOKEEPER;
     DamagedFiles.Query query =
         new DamagedFiles.Query(
@@ -55,17 +55,26 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
             null,
             SEARCH_MILLIS,
             DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+    String why =
+        "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back";
     return find(host, query, nodeQueries)
         .map(
             damage ->
-                Finding.error(
-                    host,
-                    CHECK,
-                    damage.seen(),
-                    "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back",
-                    Advice.of(
-                        HostTask.STOP_UNIT.on(host, unit),
-                        AdviceStep.run("rebuild", "--host", host))));
+                members == 1
+                    ? Finding.error(
+                        host,
+                        CHECK,
+                        damage.seen(),
+                        why,
+                        "Do not stop ZooKeeper: it has no other member. Restore the file, or wait for the next snapshot, which comes after at most snapCount transactions.")
+                    : Finding.error(
+                        host,
+                        CHECK,
+                        damage.seen(),
+                        why,
+                        Advice.of(
+                            HostTask.STOP_UNIT.on(host, unit),
+                            AdviceStep.run("rebuild", "--host", host))));
   }
 
   /** Returns the files that a search finds; nothing if the host does not answer. */

@@ -104,6 +104,22 @@ class LostQuorumFilesTest {
   }
 
   @Test
+  void theOnlyMemberKeepsRunningUntilItsFilesAreCompleteAgain() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 1);
+    loseALog(cluster.host("node1"));
+
+    cluster.expect(3, "status");
+    assertThat(cluster.scenario.events)
+        .asString()
+        .contains("Do not stop ZooKeeper")
+        .doesNotContain("rebuild --host");
+
+    cluster.host("node1").damage = query -> DamagedFiles.NONE;
+    cluster.execute(List.of("status"));
+    assertThat(cluster.scenario.events).isNotEmpty().asString().doesNotContain("log.5");
+  }
+
+  @Test
   void aVoterWithAGapInItsLogsDoesNotCompleteAMajority() {
     DamagedCluster cluster = withoutLogs(Mode.ZOOKEEPER);
     loseALog(cluster.host("node2"));

@@ -304,9 +304,10 @@ final class SimulatedKafka {
   private Answer askQuorum(SimulatedHost host, NodeQuery<?> query) {
     if (query instanceof NodeQuery.Srvr) {
       int rank = voters().indexOf(host);
+      String first = quorum.size() == 1 ? "standalone" : "leader";
       return rank < 0
           ? REFUSED
-          : new Answer.Text("Zxid: 0x1\nMode: " + (rank == 0 ? "leader" : "follower"));
+          : new Answer.Text("Zxid: 0x1\nMode: " + (rank > 0 ? "follower" : first));
     } else if (query instanceof KafkaQuery.Quorum || query instanceof KafkaQuery.StaticQuorum) {
       FakeQuorum state = FakeQuorum.of().active(controller());
       quorum.forEach(each -> state.voter(voterId(each), voters().contains(each) ? 0 : 60_000));

@@ -47,7 +47,8 @@ public record DamageSearch(RunContext context) {
     List<String> directories = directories(host, unit);
     return directories.isEmpty()
         ? Optional.empty()
-        : FileDamage.lostWhileRunning(host, directories, context.sessionPool());
+        : FileDamage.lostWhileRunning(
+            host, hosts.inventory().with("zookeeper").size(), directories, context.sessionPool());
   }
 
   /** Returns the files as the cause of a failure. A log often has only their consequences. */
