@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -69,7 +70,10 @@ record ClusterReturn(
       whole = startWholeBrokers(before);
       electInSync(whole, inSync);
     }
-    PlanContext started = startIntact(new EmptyBrokers(context, options).release(whole));
+    // The guard of a mirror's workers reads topics, so they wait until all partitions have leaders.
+    PlanContext started =
+        startIntact(
+            new EmptyBrokers(context, options).release(whole), PhaseList::withoutGuardedComponents);
     Map<Boolean, List<String>> byData =
         marks.toRebuild().stream()
             .collect(Collectors.partitioningBy(name -> hasReplicas(started, name)));
@@ -77,6 +81,10 @@ record ClusterReturn(
     electInSync(hosts, inSync);
     PartitionRepair.find(context, hosts, options).ifPresent(each -> each.run(areLossesShown));
     hosts = rebuild(hosts, byData.getOrDefault(false, List.of()));
+    PhaseList phases = PhaseList.of(context, hosts);
+    if (phases.withoutGuardedComponents().phases().size() < phases.phases().size()) {
+      hosts = startIntact(hosts, UnaryOperator.identity());
+    }
     verify(hosts, true);
     marks.clear();
     if (hosts.inventory().keepsStages()) {
@@ -126,18 +134,19 @@ record ClusterReturn(
   }
 
   /** Plans the services alone: edits wait for an install, which needs the recovered cluster. */
-  private OfServices planStart(PlanContext hosts) {
+  private OfServices planStart(PlanContext hosts, UnaryOperator<PhaseList> selection) {
     ClusterPlan plan =
         new Planner(context)
             .plan(
-                PhaseList.of(context, hosts)
-                    .services((host, service) -> MemberPhases.running(service.unit())),
+                selection
+                    .apply(PhaseList.of(context, hosts))
+                    .guardedServices((host, service) -> MemberPhases.running(service.unit())),
                 hosts);
     return new OfServices(plan, plan);
   }
 
   /** Returns the facts afterwards. */
-  private PlanContext startIntact(PlanContext hosts) {
+  private PlanContext startIntact(PlanContext hosts, UnaryOperator<PhaseList> selection) {
     StoppedMembers stopped = new StoppedMembers(context, hosts);
     Set<String> intact = new TreeSet<>(hosts.facts().keySet());
     intact.removeAll(stopped.hostsNeedingRebuild(Set.of()));
@@ -148,7 +157,7 @@ record ClusterReturn(
         new ChangeReview(context, ChangingCommand.START)
             .inRound()
             .actingOn(new Target(intact, context.selectedComponents(), false));
-    OfServices change = review.require(hosts, this::planStart);
+    OfServices change = review.require(hosts, fit -> planStart(fit, selection));
     review.confirm(UserConsent.GIVEN);
     new StageRunner(
             context, new GateRunner(context, PhaseList.of(context, change.plan().planContext())))

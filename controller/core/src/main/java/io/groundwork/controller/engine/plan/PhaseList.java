@@ -113,6 +113,18 @@ public record PhaseList(List<Phase> phases) {
     return new PhaseList(all);
   }
 
+  /** Leaves out the components that have a gate before every start. */
+  public PhaseList withoutGuardedComponents() {
+    List<String> guarded =
+        phases.stream()
+            .flatMap(phase -> phase.gates().stream())
+            .filter(Gate::guardsEveryStart)
+            .map(Gate::component)
+            .toList();
+    return new PhaseList(
+        phases.stream().filter(phase -> !guarded.contains(phase.component())).toList());
+  }
+
   /** Returns the phases that a reset reverts on these hosts; see {@link #of}. */
   public static PhaseList installed(
       RunInputs runInputs,

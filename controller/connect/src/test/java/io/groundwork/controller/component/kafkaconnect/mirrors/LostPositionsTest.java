@@ -121,6 +121,7 @@ class LostPositionsTest {
             .phases();
 
     assertThat(start).map(Phase::title).containsExactly("Review", "Start");
+    assertThat(new PhaseList(start).withoutGuardedComponents().phases()).isEmpty();
     Gate gate = start.get(0).gates().get(0);
     assertThat(gate.check(standby))
         .isInstanceOf(Verdict.Never.class)
