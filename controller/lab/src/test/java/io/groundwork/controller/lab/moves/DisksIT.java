@@ -130,7 +130,9 @@ class DisksIT {
     assertThat(new SettingEdits(lab).refusal(inventory))
         .contains("data-gone: kafka.log_dirs no longer has /data/2", "alone-");
     get(cluster.admin.deleteTopics(List.of("alone")).all());
-    assertThat(run(0, "install").out()).contains("from other brokers to /var/lib/kafka");
+    assertThat(run(0, "install", "--throttle=5MB/s", "--output=json").out())
+        .contains("from other brokers to /var/lib/kafka; only --throttle", "replicas copied");
+    assertThat(cluster.settings("copied")).noneMatch(each -> each.contains("throttled"));
     assertThat(cluster.inSync("copied")).allMatch(brokers -> brokers.size() == 3);
 
     inventory.set(LOG_DIRS, "[/var/lib/kafka, /data/2]");

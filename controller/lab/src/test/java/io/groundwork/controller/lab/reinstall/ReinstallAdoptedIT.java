@@ -2,6 +2,7 @@ package io.groundwork.controller.lab.reinstall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.HandmadeCluster;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.LabState;
@@ -41,7 +42,17 @@ class ReinstallAdoptedIT {
 
     assertThat(cluster.run("reinstall", "--dry-run").expectExit(2).out())
         .contains("copies again", "can then no longer be handed back");
-    cluster.run("reinstall", "--with", person, "--limit", "node1", "--yes").expectExit(0);
+    CommandOutput throttled =
+        cluster.run(
+            "reinstall",
+            "--with",
+            person,
+            "--limit",
+            "node1",
+            "--yes",
+            "--throttle=5MB/s",
+            "--output=json");
+    assertThat(throttled.expectExit(0).out()).contains("copies throttled", "replicas copied");
 
     cluster.assertContents();
     assertThat(cluster.servers("node1")).containsExactlyInAnyOrder("kafka", "zookeeper");

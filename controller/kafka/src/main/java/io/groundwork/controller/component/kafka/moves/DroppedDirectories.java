@@ -228,7 +228,12 @@ record DroppedDirectories(
                   + what
                   + " to "
                   + wanted;
-          case COPY -> "the broker then copies " + what + " from other brokers to " + wanted;
+          case COPY ->
+              "the broker then copies "
+                  + what
+                  + " from other brokers to "
+                  + wanted
+                  + "; only --throttle limits the rate";
         };
     return "log_dirs no longer has "
         + String.join(", ", broker.logDirectories().dropped())
