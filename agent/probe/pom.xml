@@ -17,6 +17,10 @@
       <exclusions>
         <exclusion>
           <groupId>org.apache.commons</groupId>
+          <artifactId>commons-lang3</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>commons-codec</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -124,6 +128,16 @@
               <outputFile>${project.build.directory}/groundwork-probe.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
+                <filter>
+                  <!-- Only for ZooKeeper's Snappy snapshots. -->
+                  <artifact>org.apache.commons:commons-compress</artifact>
+                  <includes>
+                    <include>**/compressors/CompressorInputStream.class</include>
+                    <include>**/lz77support/**</include>
+                    <include>**/snappy/**</include>
+                    <include>**/utils/**</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>io.netty:netty-handler</artifact>
                   <includes>

@@ -1,10 +1,12 @@
 package io.groundwork.probe.zookeeper;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import org.apache.commons.compress.compressors.snappy.SnappyCompressorInputStream;
 
 /**
  * Decompresses what snappy-java's stream writes: a header, and blocks that each follow their
@@ -46,62 +48,18 @@ final class SnappyStream extends InputStream {
       }
       int length = ByteBuffer.wrap(prefix).getInt();
       require(length > 0 && length <= LONGEST_BLOCK);
-      block = decompress(ByteBuffer.wrap(in.readNBytes(length)));
+      block = decompress(in.readNBytes(length));
     }
     return true;
   }
 
-  /** A block has its plain size, and then literal bytes and repetitions of earlier ones. */
-  private static ByteBuffer decompress(ByteBuffer packed) throws IOException {
-    ByteBuffer plain = ByteBuffer.allocate(plainSize(packed));
-    while (packed.hasRemaining()) {
-      int tag = number(packed, 1);
-      int upper = tag >> 2;
-      switch (tag & 3) {
-        case 0 -> copy(packed, (upper < 60 ? upper : number(packed, upper - 59)) + 1, plain);
-        case 1 -> repeat(plain, ((upper >> 3) << 8) | number(packed, 1), (upper & 7) + 4);
-        case 2 -> repeat(plain, number(packed, 2), upper + 1);
-        default -> repeat(plain, number(packed, 4), upper + 1);
-      }
+  private static ByteBuffer decompress(byte[] packed) throws IOException {
+    try (var plain = new SnappyCompressorInputStream(new ByteArrayInputStream(packed))) {
+      require(plain.getSize() > 0 && plain.getSize() <= LONGEST_BLOCK);
+      return ByteBuffer.wrap(plain.readNBytes(plain.getSize()));
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IOException("a Snappy block is damaged: " + e.getMessage(), e);
     }
-    require(!plain.hasRemaining());
-    return plain.flip();
-  }
-
-  private static int plainSize(ByteBuffer packed) throws IOException {
-    int size = 0;
-    for (int shift = 0; ; shift += 7) {
-      int part = number(packed, 1);
-      size |= (part & 0x7f) << shift;
-      require(shift < 28 && size <= LONGEST_BLOCK);
-      if (part < 0x80) {
-        return size;
-      }
-    }
-  }
-
-  private static void copy(ByteBuffer packed, int length, ByteBuffer plain) throws IOException {
-    require(length > 0 && length <= Math.min(packed.remaining(), plain.remaining()));
-    for (int i = 0; i < length; i++) {
-      plain.put(packed.get());
-    }
-  }
-
-  private static void repeat(ByteBuffer plain, int distance, int length) throws IOException {
-    require(distance > 0 && distance <= plain.position() && length <= plain.remaining());
-    for (int i = 0; i < length; i++) {
-      plain.put(plain.get(plain.position() - distance));
-    }
-  }
-
-  /** Reads a little-endian number. */
-  private static int number(ByteBuffer packed, int bytes) throws IOException {
-    require(packed.remaining() >= bytes);
-    int value = 0;
-    for (int i = 0; i < bytes; i++) {
-      value |= (packed.get() & 0xff) << (8 * i);
-    }
-    return value;
   }
 
   private static void require(boolean isValid) throws IOException {

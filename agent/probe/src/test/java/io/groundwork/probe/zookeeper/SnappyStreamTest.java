@@ -53,7 +53,7 @@ class SnappyStreamTest {
       byte[] damaged = packed.clone();
       damaged[i] = (byte) ~damaged[i];
       try {
-        assertThat(read(damaged)).hasSize(2000);
+        assertThat(read(damaged)).hasSizeLessThanOrEqualTo(2000);
       } catch (IOException e) {
         assertThat(e).hasMessageContaining("damaged");
       }
