@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThrottledCopies implements KafkaStep {
   private static final int LAYOUT_MILLIS = 30_000;
+
+  /** The end of a copy that runs at full speed; long enough for several readings. */
+  private static final int UNTHROTTLED_SECONDS = 5;
 
   private final Brokers brokers;
   private final List<Integer> receivers;
@@ -183,6 +187,7 @@ public final class ThrottledCopies implements KafkaStep {
     List<PartitionMove> moves = new ArrayList<>(copies(layout));
     readMinimums(moves, nodeChanges);
     moves.removeIf(each -> each.from().size() < minimums.getOrDefault(each.topic(), 1));
+    removeNearlyComplete(moves, layout);
     moves.addAll(interruptedMoves(layout, nodeChanges));
     Throttles wanted = new Throttles(moves, layout.brokers());
     if (!wanted.equals(inForce)) {
@@ -193,6 +198,25 @@ public final class ThrottledCopies implements KafkaStep {
       }
     }
     return new Verdict.Pass(Format.count(moves.size(), "partition") + " throttled");
+  }
+
+  /**
+   * A leader holds its high watermark for a follower that is about to join the ISR. If a throttle
+   * paused that follower, producers with acks=all would wait for seconds.
+   */
+  private void removeNearlyComplete(List<PartitionMove> copies, Answer.Layout layout) {
+    long lastBytes = UNTHROTTLED_SECONDS * bytesPerSecond / Math.max(1, copies.size());
+    Set<String> nearlyComplete =
+        layout.partitions().stream()
+            .filter(
+                each ->
+                    IntStream.range(0, each.replicas().size())
+                        .filter(at -> receivers.contains(each.replicas().get(at)))
+                        .mapToLong(each.bytes()::get)
+                        .allMatch(own -> own > 0 && each.largestReplicaBytes() - own <= lastBytes))
+            .map(PartitionLayout::toString)
+            .collect(Collectors.toSet());
+    copies.removeIf(each -> nearlyComplete.contains(each.toString()));
   }
 
   /** They are determined before the first throttle is set, which marks further topics as ours. */

@@ -52,6 +52,7 @@ final class FakeReplicas implements FakeQueries {
     long bytes;
     Map<Integer, String> directories = new LinkedHashMap<>();
     List<Integer> behind = List.of();
+    long bytesBehind;
     List<Integer> adding = List.of();
 
     List<Integer> brokers() {
@@ -62,7 +63,8 @@ final class FakeReplicas implements FakeQueries {
       List<Integer> inSync = new ArrayList<>(brokers());
       inSync.removeAll(behind);
       inSync.removeAll(adding);
-      List<Long> sizes = brokers().stream().map(id -> bytes).toList();
+      List<Long> sizes =
+          brokers().stream().map(id -> behind.contains(id) ? bytes - bytesBehind : bytes).toList();
       return new PartitionLayout(
           topic, number, inSync.get(0), brokers(), inSync, adding, List.of(), sizes);
     }

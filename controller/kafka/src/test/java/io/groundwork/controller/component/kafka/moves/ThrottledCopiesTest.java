@@ -38,6 +38,7 @@ class ThrottledCopiesTest {
   private FakeReplicas.Partition behind(String topic) {
     FakeReplicas.Partition partition = kafka.partition(topic, 10, "0/data", "1/data", "2/data");
     partition.behind = List.of(1);
+    partition.bytesBehind = partition.bytes;
     return partition;
   }
 
@@ -85,6 +86,19 @@ class ThrottledCopiesTest {
     orders.behind = List.of(1, 2);
     assertThat(step.run(queries)).isInstanceOf(Verdict.NotYet.class);
     assertThat(throttled()).isEmpty();
+  }
+
+  @Test
+  void theLastSecondsOfEachCopyAreNotSlowed() {
+    FakeReplicas.Partition orders = behind("orders");
+    FakeReplicas.Partition payments = behind("payments");
+    Step step = begin(OptionalLong.of(1_000_000)).orElseThrow();
+
+    orders.bytesBehind = 2_500_000;
+    payments.bytesBehind = 2_500_001;
+
+    assertThat(step.run(queries)).isInstanceOf(Verdict.NotYet.class);
+    assertThat(throttled()).containsExactly("payments-0");
   }
 
   @Test
