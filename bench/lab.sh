@@ -39,6 +39,7 @@ read_lab() {
   jdk_version=$(sed -E 's/.*jdk-(.*)\.tar\.gz$/\1/' <<<"$jdk_archive")
   kafka_archive=$(sed -nE 's/^    archive: (.*\.tgz)$/\1/p' "$inventory")
   kafka_version=$(sed -E 's/.*-(.*)\.tgz$/\1/' <<<"$kafka_archive")
+  zookeeper_archive=$(sed -nE 's/^    archive: (.*apache-zookeeper-.*)$/\1/p' "$inventory")
   cluster_id=YmVuY2htYXJrLWthZmthNA
 }
 
@@ -111,15 +112,18 @@ playbook() { ansible-playbook -i "$lab_directory/ansible.ini" "$here/ansible/$1"
 # Installs on the first three hosts at once, and returns when the brokers accept connections.
 install_by_ansible() { ansible_inventory 3 && playbook kafka.yml -e '{fresh: true}' && brokers_answer 3; }
 
-# clients METHOD ARGUMENTS…: runs Clients.java on this machine, with the client library of the lab's Kafka.
-clients() {
+# clients METHOD ARGUMENTS…
+clients() { client_program Clients "$@"; }
+
+# client_program CLASS ARGUMENTS…: runs a class of this folder on this machine, with the client library of the lab's Kafka.
+client_program() {
   local jars=$lab_directory/clients
   if [ ! -d "$jars" ]; then
     mkdir "$jars"
     tar -xzf "$kafka_archive" -C "$jars" --strip-components 2 --wildcards '*/libs/kafka-clients-*' '*/libs/slf4j-api-*'
-    javac -nowarn -cp "$jars/*" -d "$jars" "$here/Clients.java"
+    javac -nowarn -cp "$jars/*" -d "$jars" "$here"/*.java
   fi
-  java -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars:$jars/*" Clients "$(IFS=,; echo "${addresses[*]/%/:9092}")" "$@" \
+  java -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars:$jars/*" "$1" "$(IFS=,; echo "${addresses[*]/%/:9092}")" "${@:2}" \
     2> >(grep -v '^SLF4J' >&2)
 }
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The headline figures: the first installation of Kafka 4 on three hosts, a second run, and status.
+# The headline figures: the first installation of Kafka 4 on three hosts, a second run, and status; then the part 'zookeeper'.
 # shellcheck disable=SC2154
 
 headline() {
@@ -37,6 +37,8 @@ headline() {
   table '' Ratio Target
   row 'first installation, against the script' "$(fraction "$ours" "$script") times as long" 'at most 1.3'
   row "second run, against Ansible's" "$(ratio "$ansible_again" "$ours_again") times as fast" 'at least 12'
+  echo
+  zookeeper
 }
 
 log_in() { on "$1" true; }
