@@ -57,6 +57,7 @@ public final class ThrottledCopies implements KafkaStep {
   private final Map<String, Integer> minimums = new HashMap<>();
   private @Nullable Throttles inForce;
   private @Nullable MoveProgress progress;
+  private boolean canDelayStart;
 
   /** The partitions that Groundwork was moving before this run; null until they are known. */
   private @Nullable Set<String> interrupted;
@@ -91,6 +92,9 @@ public final class ThrottledCopies implements KafkaStep {
       if (run.copyRate().isPresent()
           && !copies.copies(copies.layout(run.nodeQueries())).isEmpty()) {
         run.run(copies.new FirstThrottles());
+        if (copies.canDelayStart) {
+          run.run(new FollowerExpiry(steps.brokers(), run::nanos, run.nanos()));
+        }
         return Optional.of(copies);
       }
       if (copies.areLeftOver(run.nodeQueries())) {
@@ -186,7 +190,10 @@ public final class ThrottledCopies implements KafkaStep {
   private Verdict throttle(Answer.Layout layout, NodeChanges nodeChanges) throws IOException {
     List<PartitionMove> moves = new ArrayList<>(copies(layout));
     readMinimums(moves, nodeChanges);
-    moves.removeIf(each -> each.from().size() < minimums.getOrDefault(each.topic(), 1));
+    boolean isUrgent =
+        moves.removeIf(each -> each.from().size() < minimums.getOrDefault(each.topic(), 1))
+            || layout.partitions().stream().anyMatch(each -> each.leader() < 0);
+    canDelayStart = !isUrgent && !layout.brokers().containsAll(receivers);
     removeNearlyComplete(moves, layout);
     moves.addAll(interruptedMoves(layout, nodeChanges));
     Throttles wanted = new Throttles(moves, layout.brokers());

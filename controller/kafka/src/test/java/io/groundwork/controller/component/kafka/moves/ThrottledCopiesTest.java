@@ -26,6 +26,7 @@ class ThrottledCopiesTest {
   private final PlanContextBuilder cluster = Kafka4Install.complete();
   private final FakeReplicas kafka = new FakeReplicas().disks(1000, "0/data", "1/data", "2/data");
   private final List<SetOwnThrottles> sent = new ArrayList<>();
+  private final List<Step> awaited = new ArrayList<>();
   private final FakeQueries queries =
       (host, query) -> {
         if (query instanceof SetOwnThrottles throttles) {
@@ -45,7 +46,12 @@ class ThrottledCopiesTest {
   private Optional<Step> begin(OptionalLong rate) {
     RecordingRun run = new RecordingRun(cluster, queries);
     run.copyRate = rate;
-    run.onStep = step -> assertThat(step.run(queries)).isInstanceOf(Verdict.Pass.class);
+    run.onStep =
+        step -> {
+          if (!(step.run(queries) instanceof Verdict.Pass)) {
+            awaited.add(step);
+          }
+        };
     return ThrottledCopies.begin(
         run, PartitionMoveSteps.of(cluster.planContext()).orElseThrow(), Set.of("node2"));
   }
@@ -86,6 +92,21 @@ class ThrottledCopiesTest {
     orders.behind = List.of(1, 2);
     assertThat(step.run(queries)).isInstanceOf(Verdict.NotYet.class);
     assertThat(throttled()).isEmpty();
+  }
+
+  @Test
+  void aStoppedBrokerStartsAfterTheLagTimeUnlessAPartitionIsBelowItsMinimum() {
+    behind("orders");
+    assertThat(begin(RATE)).isPresent();
+    kafka.away.add(1);
+    kafka.minimums.put("orders", 3);
+    assertThat(begin(RATE)).isPresent();
+    assertThat(awaited).isEmpty();
+
+    kafka.minimums.put("orders", 2);
+    assertThat(begin(RATE)).isPresent();
+
+    assertThat(awaited).singleElement().isInstanceOf(FollowerExpiry.class);
   }
 
   @Test
