@@ -4,21 +4,22 @@
 # shellcheck disable=SC2154
 
 rebuild() {
-  local line=48 produced=16 stored=1400 throttle
-  new_lab 3
-  timed groundwork install -i "$inventory"
-  table "$(groundwork --version | head -n 1), Kafka $kafka_version" 'Quiet 99th percentile' 'During the copy' 'Ratio (target: at most 2)' \
+  local line=30 produced=10 stored=1450 throttle
+  table "$(groundwork --version | head -n 1)" 'Quiet 99th percentile' 'During the copy' 'Ratio (target: at most 2)' \
     'Median during the copy' Copy "Against the throttle's time (target: at most 1.3)"
-  for throttle in ${THROTTLES:-none 36}; do rebuild_beside_producer "$throttle"; done
+  for throttle in ${THROTTLES:-none 25}; do rebuild_beside_producer "$throttle"; done
 }
 
 # rebuild_beside_producer THROTTLE: prints a row.
 rebuild_beside_producer() {
-  local topic=orders-$1 option=() against=– results quiet median during copy_millis megabytes
+  local topic=orders option=() against=– results quiet median during copy_millis megabytes
   [ "$1" = none ] || option=(--throttle "$1MB/s")
+  new_lab 3
+  on_all keep_data_in_memory
+  sed -i -E 's/^(  node[0-9]+: .*)\}$/\1, accept: [data-place]}/' "$inventory"
+  timed groundwork install -i "$inventory"
   timed kafka_tool kafka-topics --create --topic "$topic" --partitions 6 --replication-factor 3
   timed clients store "$topic" "$stored"
-  sync
   on_all limit_line
   exec {results}< <(client_program CopyLatency "$topic" "$produced")
   read -r -u "$results" quiet
@@ -31,16 +32,14 @@ rebuild_beside_producer() {
   [ "$1" = none ] || against=$(fraction "$copy_millis" $((1000 * megabytes / ($1 - produced))))
   row "\`rebuild${option[*]:+ ${option[*]}}\`" "$((quiet / 1000)) ms" "$((during / 1000)) ms" "$(ratio "$during" "$quiet")" \
     "$((median / 1000)) ms" "$(ratio "$megabytes" 1000) GB in $(seconds "$copy_millis")" "$against"
-  on_all free_line
-  timed kafka_tool kafka-topics --delete --topic "$topic"
 }
 
-# on_line INDEX VERB [QDISC…]: runs 'tc qdisc' at both ends of a host's line.
-on_line() {
-  tc qdisc "$2" dev "vb-$lab_name-${names[$1]}" root "${@:3}"
-  on "$1" "sudo tc qdisc $2 dev host0 root ${*:3}"
+# The hosts share one disk, whose pauses would hide those of the lines.
+keep_data_in_memory() { on "$1" 'sudo mount --mkdir -t tmpfs -o size=6g,mode=0750 data /var/lib/kafka'; }
+
+# limit_line INDEX: limits a host's line in both directions.
+limit_line() {
+  local limit=(root tbf rate "${line}mbps" burst 128kb latency 10ms)
+  tc qdisc add dev "vb-$lab_name-${names[$1]}" "${limit[@]}"
+  on "$1" "sudo tc qdisc add dev host0 ${limit[*]}"
 }
-
-limit_line() { on_line "$1" add tbf rate "${line}mbps" burst 128kb latency 10ms; }
-
-free_line() { on_line "$1" delete; }
