@@ -70,11 +70,6 @@ public record ConnectorState(
     return settings.containsKey(RETIRED);
   }
 
-  /** Returns the class as its settings name it, which may be an alias. */
-  public String className() {
-    return settings.getOrDefault(CLASS, "");
-  }
-
   /**
    * Returns whether the connector and all its tasks are in a state.
    *

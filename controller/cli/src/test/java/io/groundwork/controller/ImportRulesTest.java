@@ -127,11 +127,20 @@ class ImportRulesTest {
   @ParameterizedTest
   @CsvSource({
     // They write the copies, delete them, or look only for their folder.
-    "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan NfsVersions BootstrapScripts RetiringControllers TakeoverChecks",
+    "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan NfsVersions BootstrapScripts RetiringControllers",
     // They request the copies, read the keys and the stage of TLS, or ask again during a run.
     "ServiceStartRecord.(path|copyPath|request), GatherFacts StartedProperties EncryptedServices HostIdentity StartedKeys ZooKeeperListeners HandBackValues ListenersTrusted",
     "Kubernetes(Member|Certificates).STARTED|UpgradeRecord.(PATH|parse), ClusterUpgrade",
-    "(CredentialRecord|RetiredKeys).(PATH|REQUEST), SecurityComponent CredentialChange"
+    "(CredentialRecord|RetiredKeys).(PATH|REQUEST), SecurityComponent CredentialChange",
+    // They write or delete the records, or name their paths in messages.
+    "RecordKind[.][A-Z_]+[.]path, ClusterRecords CopyCleanup CredentialRecord RetiredKeys",
+    "(Reboot|Reinstall)Query.RECORD|FormerMember.RECORDS, CopyCleanup MachineGate RebootHost RebootOperation RebootRecord",
+    "RecoveryFiles.DIRECTORY, RecoveryMarks KafkaComponent",
+    "KafkaAcceptances.path|UsedAcceptances.REQUEST, UsedAcceptances BrokerRequirements",
+    // HostData alone reads what the guards of data have recorded.
+    "RecordOfData|new (DataHold|FormerDirectories), HostData HostRequirements QuorumPhases",
+    // They keep folders of their own in the store.
+    "RecordStore.path|RecordStore.FOLDER\\s+[+] ./(?!agent)[a-z]+, StorageFormat DynamicReconfig"
   })
   void productsAskTheInstalledClusterInsteadOfTheRecords(String path, String users) {
     Pattern use = Pattern.compile("(" + path + ")\\b");

@@ -7,9 +7,7 @@ import static io.groundwork.controller.engine.RunScenario.service;
 import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
-import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HandBack;
@@ -113,10 +111,7 @@ final class ReviewScenario {
           query ->
               query instanceof NodeQuery.Connect
                   ? new Answer.Failure("No route to host", false, SystemError.NO_ROUTE)
-                  : query instanceof NodeQuery.Names names
-                          && names.directories().contains(RecoveryFiles.DIRECTORY)
-                      ? new HostAnswer.Listings(Map.of())
-                      : own.apply(query);
+                  : own.apply(query);
       machine.node.onApplied = machine.node.onApplied.andThen(applied::add);
       machines.put(host, machine);
     }

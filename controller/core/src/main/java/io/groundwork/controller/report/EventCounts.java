@@ -1,13 +1,10 @@
 package io.groundwork.controller.report;
 
 import io.groundwork.inventory.Problem.Severity;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Counts events for the summary. */
 final class EventCounts {
   private final ExitCodes exit;
-  private final Set<String> touched = new TreeSet<>();
   private int same;
   private int changed;
   private int wouldChange;
@@ -36,15 +33,6 @@ final class EventCounts {
       case CHANGED -> changed++;
       case STUCK -> stuck++;
     }
-    if (done.outcome() == Event.Outcome.CHANGED
-        || (done.outcome() == Event.Outcome.STUCK && !done.drift().isEmpty())) {
-      touched.add(done.host());
-    }
-  }
-
-  /** Returns the hosts where a change was made or attempted. */
-  Set<String> changedHosts() {
-    return Set.copyOf(touched);
   }
 
   int exit() {

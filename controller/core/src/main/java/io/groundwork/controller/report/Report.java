@@ -2,7 +2,6 @@ package io.groundwork.controller.report;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -71,11 +70,6 @@ public final class Report implements EventSink, AutoCloseable {
 
   private RunEvent.Summary summary(HostStates hostStates) {
     return eventCounts.summary(hostStates, (System.nanoTime() - startedNanos) / 1_000_000);
-  }
-
-  /** Returns the hosts where a change was made or attempted. */
-  public synchronized Set<String> changedHosts() {
-    return eventCounts.changedHosts();
   }
 
   @Override

@@ -1,12 +1,11 @@
 package io.groundwork.controller.command.recover;
 
-import io.groundwork.agent.facts.FactRequest.PathState;
-import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.review.RecordFiles;
 import io.groundwork.controller.report.Event;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The marks on the hosts with which the next run finds an interrupted recovery. Once a majority has
@@ -27,32 +25,16 @@ import java.util.TreeSet;
  */
 public record RecoveryMarks(
     RunContext context, Set<String> unfinished, Set<String> toRebuild, Set<String> filling) {
-  private static final int LIST_MILLIS = 15_000;
   private static final String REBUILD = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.REBUILD;
   private static final String FILLING = RecoveryFiles.DIRECTORY + "/" + RecoveryFiles.FILLING;
 
   static RecoveryMarks read(RunContext context, PlanContext hosts) {
-    RecoveryMarks marks =
-        new RecoveryMarks(context, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
-    for (String host : hosts.facts().keySet()) {
-      List<String> names =
-          context
-              .sessionPool()
-              .ask(host, new NodeQuery.Names(List.of(RecoveryFiles.DIRECTORY), LIST_MILLIS))
-              .orThrow(why -> RecoverOperation.unreadable(context, host, why))
-              .byDirectory()
-              .get(RecoveryFiles.DIRECTORY);
-      if (names != null) {
-        marks.unfinished.add(host);
-      }
-      if (names != null && names.contains(RecoveryFiles.REBUILD)) {
-        marks.toRebuild.add(host);
-      }
-      if (names != null && names.contains(RecoveryFiles.FILLING)) {
-        marks.filling.add(host);
-      }
-    }
-    return marks;
+    InstalledCluster cluster = InstalledCluster.of(hosts);
+    return new RecoveryMarks(
+        context,
+        cluster.inRecovery(),
+        cluster.inRecovery(RecoveryFiles.REBUILD),
+        cluster.inRecovery(RecoveryFiles.FILLING));
   }
 
   /** Deletes the marks of a failed recovery once an install has verified the whole cluster. */
@@ -62,16 +44,7 @@ public record RecoveryMarks(
         && hosts.facts().keySet().containsAll(all)
         && context.changeableHosts().containsAll(all)
         && context.selectedComponents().containsAll(context.runInputs().components().keySet())) {
-      Set<String> marked = new TreeSet<>();
-      hosts
-          .facts()
-          .forEach(
-              (host, facts) -> {
-                if (facts.answer(new PathState(RecoveryFiles.DIRECTORY)).file() != null) {
-                  marked.add(host);
-                }
-              });
-      new RecoveryMarks(context, marked, Set.of(), Set.of()).clear();
+      read(context, hosts).clear();
     }
   }
 

@@ -95,7 +95,7 @@ record ConnectOwnership(PlanContext planContext) {
   }
 
   private static List<String> stateTopics(String mirror) {
-    MirrorSelection selection = selection(mirror);
+    MirrorSelection selection = MirrorSelection.named(mirror);
     return List.of(MirrorRecord.TOPIC, selection.pairsTopic(), selection.checkpointsTopic());
   }
 
@@ -198,12 +198,10 @@ record ConnectOwnership(PlanContext planContext) {
       String selected, Brokers brokers, NodeQueries nodeQueries) throws IOException {
     MirrorQuery.ReadTarget query =
         new MirrorQuery.ReadTarget(
-            ClusterLogin.ofMember(brokers.servers()), selection(selected), CONSUME_MILLIS);
+            ClusterLogin.ofMember(brokers.servers()),
+            MirrorSelection.named(selected),
+            CONSUME_MILLIS);
     return nodeQueries.ask(brokers.queryHost(), query).orThrow().mirrors();
-  }
-
-  private static MirrorSelection selection(String mirror) {
-    return new MirrorSelection(mirror, NamePatterns.NONE, NamePatterns.NONE, "");
   }
 
   private Owner connect() {
@@ -257,7 +255,7 @@ record ConnectOwnership(PlanContext planContext) {
   }
 
   private KafkaOwnership ofMirror(String name, List<String> copies) {
-    Owner owner = connector(selection(name).messagesConnector());
+    Owner owner = connector(MirrorSelection.named(name).messagesConnector());
     List<Topic> topics = new ArrayList<>();
     for (String each : stateTopics(name)) {
       topics.add(new Topic(each, Storage.COMPACTED, "its state", owner));

@@ -65,10 +65,8 @@ public final class JdkComponent implements Component {
   private static Map<String, List<Resource>> work(
       PlanContext planContext, Function<HostJdk, List<Resource>> resources) {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
-    for (Host host : planContext.inventory().with(HostJdk.NAME)) {
-      if (planContext.facts().containsKey(host.name())) {
-        work.put(host.name(), resources.apply(HostJdk.of(planContext, host)));
-      }
+    for (Host host : planContext.hostsWith(HostJdk.NAME)) {
+      work.put(host.name(), resources.apply(HostJdk.of(planContext, host)));
     }
     return work;
   }

@@ -113,13 +113,6 @@ public record MissingData(RunContext context, PlanContext hosts) {
     }
   }
 
-  /** Returns the hosts that were reached. */
-  public List<Host> reached() {
-    return hosts.inventory().hosts().values().stream()
-        .filter(host -> hosts.facts().containsKey(host.name()))
-        .toList();
-  }
-
   /** Returns the directories that the components of a host declare. */
   public List<Declared> declared(Host host) {
     List<Declared> all = new ArrayList<>();
@@ -136,7 +129,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
 
   /** Returns the directories of all hosts, whatever the run may change. */
   public List<GoneDirectory> all() {
-    return reached().stream().flatMap(host -> on(host).stream()).toList();
+    return hosts.reached().stream().flatMap(host -> on(host).stream()).toList();
   }
 
   public List<GoneDirectory> on(Host host) {
@@ -217,7 +210,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
    */
   public List<Finding> findings(List<GoneDirectory> gone) {
     List<Finding> findings = new ArrayList<>();
-    for (Host host : reached()) {
+    for (Host host : hosts.reached()) {
       String problem = HostData.of(hosts.facts(host)).problem();
       if (problem != null) {
         findings.add(
@@ -229,7 +222,7 @@ public record MissingData(RunContext context, PlanContext hosts) {
                 "Use the version that wrote it. If it is damaged, check that all data disks are mounted, and delete it: install writes it again."));
       }
     }
-    reached().forEach(host -> findings.addAll(emptied(host)));
+    hosts.reached().forEach(host -> findings.addAll(emptied(host)));
     for (GoneDirectory each : gone) {
       boolean isInScope =
           context.scope().changeableHosts().contains(each.host())

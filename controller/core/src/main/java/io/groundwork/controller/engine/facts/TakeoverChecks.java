@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.facts.FactRequest;
-import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
@@ -14,7 +13,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.shared.service.ServiceUnit;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Host;
@@ -50,10 +49,6 @@ public final class TakeoverChecks {
     boolean isPending() {
       return facts.pendingTakeover(target.unit()) != null;
     }
-
-    boolean isInstalled() {
-      return facts.exists(ServiceUnit.record(target.unit()));
-    }
   }
 
   public TakeoverChecks(RunContext context, PlanContext planContext) {
@@ -85,12 +80,8 @@ public final class TakeoverChecks {
   /** Returns what must be known of a host. */
   static List<FactRequest<?>> requests(TakeoverTarget target) {
     List<FactRequest<?>> requests = PathState.of(target.directories());
-    requests.addAll(List.of(new PathState(ServiceUnit.record(target.unit())), unitMark(target)));
+    requests.addAll(InstalledMachine.takeoverRequests(target.unit()));
     return requests;
-  }
-
-  private static FileLines unitMark(TakeoverTarget target) {
-    return new FileLines(ServiceUnit.path(target.unit()), "# Written by Groundwork");
   }
 
   public Findings check() {
@@ -114,11 +105,11 @@ public final class TakeoverChecks {
 
   /** A member that is down cannot be found, and its files would be overwritten. */
   private void checkAbsence(HostCheck check, Slot slot) {
-    if (slot.isInstalled()) {
+    InstalledMachine machine = new InstalledMachine(slot.facts());
+    if (machine.hasInstalled(slot.target().unit())) {
       return;
     }
-    boolean hasOtherUnit =
-        slot.facts().text(unitMark(slot.target())).filter(String::isEmpty).isPresent();
+    boolean hasOtherUnit = machine.hasForeignUnit(slot.target().unit());
     boolean hasData =
         slot.target().directories().stream()
             .flatMap(path -> Stream.ofNullable(slot.facts().file(path)))

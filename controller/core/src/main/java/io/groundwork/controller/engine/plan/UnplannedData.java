@@ -2,18 +2,16 @@ package io.groundwork.controller.engine.plan;
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataHold;
-import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.facts.FactRequest.PathState;
-import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.ClusterFilesDeleted;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.RecordedData.Declared;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.takeover.DataEntries.Content;
-import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.inventory.Host;
@@ -37,7 +35,7 @@ record UnplannedData(RunContext context, PlanContext hosts, PhaseList install) {
   Map<ClusterMember, List<Resource>> deletions() {
     Map<ClusterMember, List<Resource>> all = new HashMap<>();
     MissingData data = new MissingData(context, hosts);
-    for (Host host : data.reached()) {
+    for (Host host : hosts.reached()) {
       List<Declared> declared = data.declared(host);
       Set<String> components =
           install.hostPhases(host.name()).stream()
@@ -88,12 +86,9 @@ record UnplannedData(RunContext context, PlanContext hosts, PhaseList install) {
 
   /** Returns the former directories that still have the ids of this cluster and member. */
   private List<String> former(Host host, List<DataDirectory> own, List<Declared> declared) {
-    String file = new FormerDirectories(own.get(0).unit()).file();
-    String text = hosts.facts(host).text(new WholeFile(file)).orElse(null);
     List<String> former = new ArrayList<>();
     try {
-      former.addAll(
-          text == null ? List.of() : RecordStore.parse(file, text, FormerDirectories::parse));
+      former.addAll(new InstalledMachine(hosts.facts(host)).formerDirectories(own.get(0).unit()));
     } catch (IOException e) {
       context.note(host.name(), "", "kept: any data in former directories; " + e.getMessage());
     }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -134,7 +133,7 @@ final class ClusterNameCheck {
                     .anyMatch(
                         old -> (old + "/").startsWith(own + "/") || own.startsWith(old + "/")))
         .flatMap(own -> Stream.ofNullable(machine.facts().file(own)))
-        .anyMatch(own -> own.isLink() || !Set.of("lost+found").containsAll(own.entries()));
+        .anyMatch(own -> own.isLink() || own.hasEntries());
   }
 
   /** Refuses the deletion of data under another name than the recorded one. */

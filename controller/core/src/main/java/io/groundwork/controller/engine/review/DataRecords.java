@@ -49,7 +49,7 @@ final class DataRecords {
   Map<String, Resource> begin(ClusterPlan plan, DataReview review, Set<String> unreviewed) {
     MissingData missing = new MissingData(context, plan.planContext());
     Map<String, Resource> changes = new TreeMap<>();
-    for (Host host : missing.reached()) {
+    for (Host host : missing.hosts().reached()) {
       HostData data = HostData.of(plan.planContext().facts(host));
       if (!plan.itemsByHost().containsKey(host.name()) || data.problem() != null) {
         continue;
@@ -152,7 +152,7 @@ final class DataRecords {
                   removal.components().contains(each.component())
                       && (each.isInUse() || !keepsData));
       List<RecordedDirectory> expected = new ArrayList<>(membersDisks(data, paths));
-      missing.reached().stream()
+      missing.hosts().reached().stream()
           .filter(each -> keepsData && each.name().equals(host) && data.problem() == null)
           .flatMap(each -> unrecordedOfFormerSystem(missing, each).stream())
           .filter(each -> removal.components().contains(each.component()))

@@ -228,7 +228,7 @@ final class DataReview {
       return;
     }
     List<String> declared = new ArrayList<>();
-    for (Host host : missing.reached()) {
+    for (Host host : missing.hosts().reached()) {
       if (context.changeableHosts().contains(host.name())) {
         missing.declared(host).stream()
             .filter(each -> context.selectedComponents().contains(each.component()))

@@ -33,7 +33,7 @@ record DeletedDisks(RunContext context, DataDecisions decisions) {
   List<Finding> check(IntendedChange.Removal removal, MissingData missing) {
     Map<String, HostProgress> reinstalls =
         InstalledCluster.of(missing.hosts()).unfinishedReinstalls(context::refuse);
-    return missing.reached().stream()
+    return missing.hosts().reached().stream()
         .filter(host -> removal.hosts().contains(host.name()))
         .flatMap(
             host ->

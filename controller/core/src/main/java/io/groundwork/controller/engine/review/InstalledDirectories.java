@@ -13,7 +13,6 @@ import io.groundwork.controller.component.shared.installed.InstalledHost;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.inventory.Host;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -116,8 +115,7 @@ record InstalledDirectories(
             .filter(
                 path -> {
                   FileFact file = files.file(path);
-                  return file != null
-                      && (file.isLink() || !Set.of("lost+found").containsAll(file.entries()));
+                  return file != null && (file.isLink() || file.hasEntries());
                 })
             .toList());
   }

@@ -22,7 +22,7 @@ record NestedDirectories(RunContext context, IntendedChange.Removal removal) {
   List<Finding> findings() {
     MissingData data = new MissingData(context, removal.planContext());
     List<Finding> findings = new ArrayList<>();
-    for (Host host : data.reached()) {
+    for (Host host : removal.planContext().reached()) {
       for (Declared each : data.declared(host)) {
         if (removal.hosts().contains(host.name())
             && removal.components().contains(each.component())) {

@@ -48,7 +48,7 @@ record RecordableMarks(
   private static Map<String, List<Declared>> foreign(RunContext context, ClusterPlan plan) {
     MissingData data = new MissingData(context, plan.planContext());
     Map<String, List<Declared>> foreign = new TreeMap<>();
-    for (Host host : data.reached()) {
+    for (Host host : plan.planContext().reached()) {
       boolean isPlanned = plan.itemsByHost().containsKey(host.name());
       foreign.put(
           host.name(),

@@ -28,7 +28,7 @@ record UncheckedDisks(Map<String, List<String>> mountPoints) {
   static UncheckedDisks after(RunContext context, ClusterPlan plan) {
     MissingData data = new MissingData(context, plan.planContext());
     Map<String, List<String>> mountPoints = new TreeMap<>();
-    for (Host host : data.reached()) {
+    for (Host host : plan.planContext().reached()) {
       HostData own = HostData.of(plan.planContext().facts(host));
       data.declared(host).stream()
           .filter(each -> !context.selectedComponents().contains(each.component()))

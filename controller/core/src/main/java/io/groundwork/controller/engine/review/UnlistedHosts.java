@@ -197,8 +197,7 @@ final class UnlistedHosts {
    * /etc/hosts has the others.
    */
   private Host asker(PlanContext hosts) {
-    return hosts.inventory().hosts().values().stream()
-        .filter(host -> hosts.facts().containsKey(host.name()))
+    return hosts.reached().stream()
         .max(
             Comparator.comparing(
                     (Host host) -> new InstalledMachine(hosts.facts(host)).isInstalled())

@@ -65,7 +65,7 @@ public record EncryptionScope(PlanContext planContext, BiPredicate<String, Strin
                 .map(ServiceAddress::port)
                 .toList();
     return !used.isEmpty()
-        && facts.listeners().stream().anyMatch(each -> each.unit().equals(unit))
+        && facts.isListening(unit)
         && planContext.hostsWith(ZooKeeper.NAME).stream()
             .noneMatch(member -> used.stream().anyMatch(port -> listeners.willServe(member, port)));
   }

@@ -78,7 +78,7 @@ record ServerLists(Set<Map<Integer, String>> lists) {
 
   /** Checks whether the member listens. */
   static boolean isRunning(Facts facts) {
-    return facts.listeners().stream().anyMatch(l -> l.unit().equals(ZooKeeper.UNIT));
+    return facts.isListening(ZooKeeper.UNIT);
   }
 
   /**

@@ -80,7 +80,10 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
     List<Host> hosts = PodPlacement.of(inventory, NAME).hosts();
     List<String> paths =
         new PulsarVolumes(settings(host), hosts.isEmpty() ? List.of(host) : hosts).paths(host);
-    return new HostRequirements().data(paths, DataDirectory.Kind.POD_STORE, KubeNode.UNIT);
+    // Without the host of a remove or a rebuild, this one may be the first, which has the manager.
+    return new HostRequirements()
+        .data(paths, DataDirectory.Kind.POD_STORE, KubeNode.UNIT)
+        .inspect(new PulsarVolumes(settings(host), List.of(host)).paths(host));
   }
 
   @Override

@@ -38,8 +38,7 @@ public record InstalledWorker(Host host, StartedProperties started) {
     List<InstalledWorker> all = new ArrayList<>();
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
-      if (facts.exists(ServiceUnit.enabledLink(Worker.UNIT))
-          || facts.listeners().stream().anyMatch(each -> each.unit().equals(Worker.UNIT))) {
+      if (facts.exists(ServiceUnit.enabledLink(Worker.UNIT)) || facts.isListening(Worker.UNIT)) {
         all.add(
             new InstalledWorker(
                 host, new InstalledMachine(facts).startedWith(Worker.UNIT, Worker.PROPERTIES)));

@@ -139,7 +139,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
 
   /** Checks whether it listened when the facts were read. */
   public boolean isRunning() {
-    return facts.listeners().stream().anyMatch(listener -> listener.unit().equals(UNIT));
+    return facts.isListening(UNIT);
   }
 
   /** Returns its REST port as the inventory has it. */

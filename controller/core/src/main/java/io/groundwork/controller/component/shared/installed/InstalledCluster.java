@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.store.RecordKind;
 import io.groundwork.agent.store.RecordStore.Parser;
 import io.groundwork.agent.takeover.FormerMember;
@@ -22,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -47,6 +50,7 @@ public final class InstalledCluster {
       List.of(
           new PathState(FormerMember.RECORDS),
           new PathState(RebootQuery.RECORD),
+          new PathState(RecoveryFiles.DIRECTORY),
           ReinstallRecord.REQUEST,
           new FactRequest.RecordOfData(),
           ClusterRecord.REQUEST,
@@ -222,6 +226,18 @@ public final class InstalledCluster {
     }
     all.values().removeIf(progress -> progress.former() == null);
     return all;
+  }
+
+  /** Returns the hosts that take part in an unfinished recovery, and have all these marks of it. */
+  public Set<String> inRecovery(String... marks) {
+    Set<String> marked = new TreeSet<>();
+    for (String host : hosts.facts().keySet()) {
+      Facts.FileFact folder = machine(host).facts().file(RecoveryFiles.DIRECTORY);
+      if (folder != null && folder.entries().containsAll(List.of(marks))) {
+        marked.add(host);
+      }
+    }
+    return marked;
   }
 
   /**

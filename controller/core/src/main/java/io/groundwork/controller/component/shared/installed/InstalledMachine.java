@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.shared.installed;
 
+import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
@@ -14,6 +15,7 @@ import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
@@ -155,6 +157,32 @@ public record InstalledMachine(Facts facts) {
   public boolean isTakenOver(String unit) {
     FileFact records = facts.file(FormerMember.RECORDS);
     return records != null && records.entries().contains(unit);
+  }
+
+  /** Returns the requests for {@link #hasInstalled} and {@link #hasForeignUnit}. */
+  public static List<FactRequest<?>> takeoverRequests(String unit) {
+    return List.of(new PathState(RecordStore.started(unit)), unitMark(unit));
+  }
+
+  private static FileLines unitMark(String unit) {
+    return new FileLines(ServiceUnit.path(unit), "# Written by Groundwork");
+  }
+
+  /** Checks whether Groundwork has installed a unit, which need not have started. */
+  public boolean hasInstalled(String unit) {
+    return facts.exists(RecordStore.started(unit));
+  }
+
+  /** Checks whether another installation has a unit file of this name. */
+  public boolean hasForeignUnit(String unit) {
+    return facts.text(unitMark(unit)).filter(String::isEmpty).isPresent();
+  }
+
+  /** Returns the data directories that a member no longer uses, or fails if they are unknown. */
+  public List<String> formerDirectories(String unit) throws IOException {
+    String file = new FormerDirectories(unit).file();
+    String text = facts.text(new FactRequest.WholeFile(file)).orElse(null);
+    return text == null ? List.of() : RecordStore.parse(file, text, FormerDirectories::parse);
   }
 
   public boolean isInRoundOfReboots() {

@@ -2,8 +2,7 @@ package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import java.io.IOException;
-import java.io.StringReader;
+import io.groundwork.controller.component.PropertiesFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +42,10 @@ public record StartedProperties(boolean exists, Map<String, String> values) {
 
   /** Returns no values for damaged lines, with which the service cannot have started either. */
   public static Map<String, String> parse(String text) {
-    Properties properties = new Properties();
+    Properties properties;
     try {
-      properties.load(new StringReader(text));
-    } catch (IOException | IllegalArgumentException e) {
+      properties = PropertiesFormat.parse(text);
+    } catch (IllegalArgumentException e) {
       return Map.of();
     }
     return properties.stringPropertyNames().stream()

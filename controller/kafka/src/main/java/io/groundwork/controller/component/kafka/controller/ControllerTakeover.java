@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.QuorumLines;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.TakeoverValues;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.KeptFiles;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -25,13 +26,18 @@ public final class ControllerTakeover {
 
   /** Adds what must be known of the host, if the cluster is adopted. */
   public static void require(HostRequirements requirements, Inventory inventory, Host host) {
-    if (!inventory.with(Broker.NAME).isEmpty() && Controllers.kafka(inventory, host).adopted()) {
+    // Without the host of a remove or a rebuild, another broker's settings may count.
+    if (inventory.with(Broker.NAME).stream().noneMatch(each -> Broker.settings(each).adopted())) {
+      return;
+    }
+    requirements
+        .inspect(QuorumLines.pathsToInspect(host))
+        .request(InstalledMachine.takeoverRequests(Controllers.UNIT))
+        .request(keptFiles(host, true).requests());
+    if (Controllers.kafka(inventory, host).adopted()) {
       List<String> data = List.of(Controllers.settings(host).dataDir());
       requirements.takeover(
           new TakeoverTarget(Controllers.UNIT, TakeoverTarget.Role.CONTROLLER, data));
-      requirements
-          .inspect(QuorumLines.pathsToInspect(host))
-          .request(keptFiles(inventory, host).requests());
     }
   }
 
@@ -55,16 +61,13 @@ public final class ControllerTakeover {
 
   /** Returns how the controller gets at the files of another installation that it reads. */
   static KeptFiles.Access keptFiles(PlanContext planContext, Host host) {
-    return keptFiles(planContext.inventory(), host).on(planContext.facts(host));
+    return keptFiles(host, Controllers.kafka(planContext.inventory(), host).adopted())
+        .on(planContext.facts(host));
   }
 
-  private static KeptFiles keptFiles(Inventory inventory, Host host) {
+  private static KeptFiles keptFiles(Host host, boolean isAdopted) {
     KafkaControllerSettings settings = Controllers.settings(host);
     return KeptFiles.of(
-        Controllers.kafka(inventory, host).adopted(),
-        Controllers.NAME,
-        Broker.NAME,
-        settings.properties(),
-        settings.jvmOptions());
+        isAdopted, Controllers.NAME, Broker.NAME, settings.properties(), settings.jvmOptions());
   }
 }

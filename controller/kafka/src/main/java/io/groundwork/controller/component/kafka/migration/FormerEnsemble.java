@@ -160,8 +160,7 @@ public record FormerEnsemble(PlanContext planContext, List<Host> members) {
   }
 
   private boolean runs(Host host) {
-    return planContext.facts(host).listeners().stream()
-        .anyMatch(listener -> listener.unit().equals(ZooKeeper.UNIT));
+    return planContext.facts(host).isListening(ZooKeeper.UNIT);
   }
 
   private boolean isEnabled(Host host) {
