@@ -43,15 +43,7 @@ class ReinstallAdoptedIT {
     assertThat(cluster.run("reinstall", "--dry-run").expectExit(2).out())
         .contains("copies again", "can then no longer be handed back");
     CommandOutput throttled =
-        cluster.run(
-            "reinstall",
-            "--with",
-            person,
-            "--limit",
-            "node1",
-            "--yes",
-            "--throttle=5MB/s",
-            "--output=json");
+        cluster.run("reinstall", "--with", person, "--limit", "node1", "--yes", "--throttle=5MB/s");
     assertThat(throttled.expectExit(0).out()).contains("copies throttled", "replicas copied");
 
     cluster.assertContents();
