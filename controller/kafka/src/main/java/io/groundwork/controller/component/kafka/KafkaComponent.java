@@ -5,7 +5,6 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.DiskReserve;
@@ -17,7 +16,6 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
-import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberComponent;
@@ -44,7 +42,6 @@ import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
-import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.CombinedControllers;
 import io.groundwork.controller.component.kafka.controller.CombinedRecovery;
@@ -78,7 +75,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
-public final class KafkaComponent implements MemberComponent, InstalledValues, DiskRelief {
+public final class KafkaComponent implements MemberComponent, InstalledBrokerValues, DiskRelief {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -150,39 +147,6 @@ public final class KafkaComponent implements MemberComponent, InstalledValues, D
             condition);
       }
     }
-  }
-
-  @Override
-  public List<String> installedDirectories(Facts facts) {
-    return MetadataDirectory.withStarted(RunningProcess.ofBroker(facts));
-  }
-
-  @Override
-  public Map<String, String> listedSettings(Host host) {
-    KafkaSettings settings = Broker.settings(host);
-    String path = settings.zookeeperPath();
-    return settings.stage().hasZooKeeperBrokers()
-        ? Map.of("chroot", path.isEmpty() ? "/" : path)
-        : Map.of();
-  }
-
-  /** A reset deletes nothing in ZooKeeper. */
-  @Override
-  public boolean decidesReset(String setting) {
-    return false;
-  }
-
-  @Override
-  public Map<String, String> installedSettings(Facts facts) {
-    String id = RunningProcess.ofBroker(facts).id();
-    return id == null ? Map.of() : Map.of("id", id);
-  }
-
-  @Override
-  public String directorySettings(List<String> directories, Facts facts) {
-    RunningProcess process = RunningProcess.ofBroker(facts);
-    String metadata = MetadataDirectory.startedSetting(process);
-    return "log_dirs: " + (metadata.isEmpty() ? directories : process.directories()) + metadata;
   }
 
   @Override
