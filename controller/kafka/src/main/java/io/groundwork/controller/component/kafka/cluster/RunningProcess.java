@@ -40,6 +40,9 @@ public record RunningProcess(
   /** The property with which ZooKeeper gives a broker without an id one above 1000. */
   public static final String GENERATED_IDS = "broker.id.generation.enable";
 
+  /** The property with the time for which a silent follower counts as caught up. */
+  public static final String LAG_TIME = "replica.lag.time.max.ms";
+
   /** The property with the class that checks the rights of clients. */
   static final String AUTHORIZER = "authorizer.class.name";
 
@@ -70,6 +73,7 @@ public record RunningProcess(
           "log.cleaner.",
           AUTHORIZER + "=",
           ROLES,
+          LAG_TIME + "=",
           MIGRATION,
           Controllers.VOTERS,
           Controllers.BOOTSTRAP,

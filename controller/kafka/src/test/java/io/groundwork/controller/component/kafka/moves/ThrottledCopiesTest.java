@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.moves;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -7,6 +8,7 @@ import io.groundwork.agent.query.PartitionMove;
 import io.groundwork.agent.query.ReplicaQuery.SetOwnThrottles;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -107,6 +109,19 @@ class ThrottledCopiesTest {
     assertThat(begin(RATE)).isPresent();
 
     assertThat(awaited).singleElement().isInstanceOf(FollowerExpiry.class);
+  }
+
+  @Test
+  void theWaitLastsForTheLagTimeThatTheBrokersWereStartedWith() {
+    String setting = "/components/kafka/properties";
+    cluster.set(setting, "{replica.lag.time.max.ms: 45000}");
+    new Kafka4Install(cluster).complete("node1");
+    Brokers brokers = Brokers.of(cluster.remove(setting).planContext()).orElseThrow();
+
+    assertThat(new FollowerExpiry(brokers, () -> SECONDS.toNanos(44), 0).run(queries))
+        .isInstanceOf(Verdict.NotYet.class);
+    assertThat(new FollowerExpiry(brokers, () -> SECONDS.toNanos(45), 0).run(queries))
+        .isInstanceOf(Verdict.Pass.class);
   }
 
   @Test
