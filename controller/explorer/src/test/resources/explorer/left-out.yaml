@@ -30,9 +30,5 @@ commands:
     [verify, status, client]
   They change no host:
     [check, console, logs, validate, manifests, metrics, requests, facts, kubeconfig, report, history, init, adopt, explain, schema, completion, manual]
-  They need a backup from an earlier step, which no step can name:
-    [backup, restore]
   They create labs:
     [lab, demo]
-  The suite recovery runs it, after the loss of a majority:
-    [recover]

@@ -252,6 +252,12 @@
   after: 8
   when: [kafka-connect/mirrors/east]
   commands: [failover east, failover east, failover east --gone]
+- name: lose the source
+  weight: 4
+  after: 8
+  when: [kafka-connect/mirrors/east]
+  fault: {type: POWER, host: node5}
+  commands: [failover east --gone]
 
 # Hosts
 - name: add a broker
@@ -289,6 +295,9 @@
 # Commands
 - {name: install, weight: 2, commands: [install, install <plan>]}
 - {name: save a plan, commands: [plan --out <plan>]}
+- {name: back up, weight: 2, commands: [backup -o <backup>]}
+- {name: restore, weight: 8, follows: back up, commands: [restore <backup> --definitions]}
+- {name: needless recovery, commands: [recover, recover --gone <host>]}
 - {name: restart, commands: [restart, restart --limit <host>, restart --only kafka]}
 - {name: reboot, commands: [reboot --limit <host> --boot-timeout 2m, reboot --run true --if-needed]}
 - {name: stop, weight: 2, commands: [stop, stop --limit <host>, stop --only kafka]}
@@ -307,6 +316,7 @@
 - {name: host is off, fault: {type: POWER, host: <host>}, commands: [install, restart, rebalance, start]}
 - {name: disk is unmounted, weight: 2, fault: {type: UNMOUNT, host: <host>}, commands: [install, start, restart, rebuild --host <host>]}
 - {name: data is emptied, weight: 2, fault: {type: EMPTY, host: <host>}, commands: [install, start, rebuild --host <host>]}
+- {name: quorum is lost, weight: 2, fault: {type: LOST_QUORUM, host: <host>}, commands: [recover, recover, install, start]}
 - {name: broker is stopped, fault: {type: STOP, host: <host>}, commands: [install, start, restart]}
 - {name: broker is frozen, fault: {type: FREEZE, host: <host>}, commands: [install, restart, restart --only kafka --limit <host>]}
 - {name: broker crashes, fault: {type: CRASH, host: <host>}, commands: [install, restart, rebalance]}

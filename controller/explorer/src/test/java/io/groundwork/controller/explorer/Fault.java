@@ -25,6 +25,8 @@ record Fault(Type type, String host, int event, @Nullable Fault second) {
     UNMOUNT,
     /** The broker stops, and its log directories are emptied for good. */
     EMPTY,
+    /** The two other hosts lose the data of their controller, or without one of their ZooKeeper. */
+    LOST_QUORUM,
     /** The broker is stopped by hand. */
     STOP,
     /** The broker's process is suspended, until Groundwork restarts it. */
@@ -53,6 +55,7 @@ record Fault(Type type, String host, int event, @Nullable Fault second) {
         || type == Type.WIPE
         || type == Type.UNMOUNT
         || type == Type.EMPTY
+        || type == Type.LOST_QUORUM
         || type == Type.DAMAGE
         || type == Type.CLONE
         || (second != null && second.costsReplicas());

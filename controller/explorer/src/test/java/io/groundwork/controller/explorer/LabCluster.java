@@ -79,10 +79,12 @@ final class LabCluster implements ExploredCluster {
       throws IOException, InterruptedException {
     List<String> sourceTopics = new ArrayList<>(sourceTopics());
     if (step.runs("failover")) {
-      // The operator stops the clients of the topics that the file lists.
+      // The operator stops the clients of the topics that the file lists. A source that is gone has
+      // none.
       sourceTopics.removeIf(
           topic ->
-              inventory.mirroredTopics().contains(topic)
+              step.runs("failover east --gone")
+                  || inventory.mirroredTopics().contains(topic)
                   || inventory.has("kafka-connect/mirrors/east/names"));
     }
     RunResult result;

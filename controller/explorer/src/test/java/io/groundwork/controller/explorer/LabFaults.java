@@ -39,6 +39,15 @@ final class LabFaults implements AutoCloseable {
       for dir in $(sed -n 's/^log.dirs=//p' /etc/kafka/server.properties | tr , ' '); do find "$dir" -mindepth 1 -delete; done
       """;
 
+  private static final String EMPTY_METADATA =
+      """
+      unit=zookeeper file=/etc/zookeeper/zoo.cfg
+      ! systemctl -q is-active kafka-controller || unit=kafka-controller file=/etc/kafka-controller/controller.properties
+      systemctl kill -s KILL $unit
+      systemctl stop $unit
+      for dir in $(sed -nE 's/^(log.dirs|dataDir|dataLogDir)=//p' $file); do find "$dir" -mindepth 1 -delete; done
+      """;
+
   private static final String DAMAGE =
       """
       systemctl kill -s KILL kafka
@@ -110,6 +119,10 @@ final class LabFaults implements AutoCloseable {
       case WIPE -> lab.script("reimage", host).expectExit(0);
       case UNMOUNT -> lab.asRoot(host, UNMOUNT);
       case EMPTY -> lab.asRoot(host, EMPTY);
+      case LOST_QUORUM ->
+          LabCluster.HOSTS.subList(0, 3).stream()
+              .filter(other -> !other.equals(host))
+              .forEach(other -> lab.asRoot(other, EMPTY_METADATA));
       case STOP -> lab.asRoot(host, "systemctl stop kafka");
       case FREEZE -> lab.asRoot(host, "systemctl kill -s STOP kafka");
       case CRASH -> lab.asRoot(host, "systemctl kill -s KILL kafka");
@@ -167,7 +180,17 @@ final class LabFaults implements AutoCloseable {
           throw new Violation(Check.DATA, "archive was deleted while a share group read it");
         }
       }
-      case KILL, WIPE, EMPTY, STOP, FREEZE, CRASH, DAMAGE, CLONE, FILE_EDIT, TOPIC_EDIT -> {}
+      case KILL,
+          WIPE,
+          EMPTY,
+          LOST_QUORUM,
+          STOP,
+          FREEZE,
+          CRASH,
+          DAMAGE,
+          CLONE,
+          FILE_EDIT,
+          TOPIC_EDIT -> {}
     }
   }
 

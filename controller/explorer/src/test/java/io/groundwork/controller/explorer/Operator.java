@@ -147,7 +147,7 @@ final class Operator {
   }
 
   private void judge(Step step, RunResult result) throws IOException {
-    if (!result.faulted() && (result.isRefusal() || step.runs("plan"))) {
+    if (!result.faulted() && (result.isRefusal() || step.runs("plan", "backup"))) {
       checkData();
     } else if (result.exit() == 0 && promisesVerifiedCluster(step, result)) {
       requireVerified(result);
@@ -161,6 +161,7 @@ final class Operator {
                       "remove --connector",
                       "reboot",
                       "rebuild",
+                      "recover",
                       "reinstall",
                       "reset")
               ? step.run()
@@ -194,7 +195,7 @@ final class Operator {
   private void finishFailover(Step step, RunResult first) throws IOException {
     hasFailedOver = true;
     RunResult last = first;
-    if (first.faulted()) {
+    if (first.faulted() && first.exit() != 0) {
       run(verified, "start");
       last = run(verified, "failover east");
     }

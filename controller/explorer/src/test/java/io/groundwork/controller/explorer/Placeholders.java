@@ -32,6 +32,7 @@ record Placeholders(Lab lab) {
       case "lab" -> lab.directory().toString();
       case "reimage" -> Lab.sources().resolve("controller/explorer/reimage").toString();
       case "plan" -> lab.directory().resolve("operator/saved.plan").toString();
+      case "backup" -> lab.directory().resolve("operator/backup.tar.gpg").toString();
       case "node1", "node2", "node3", "node4", "node5" ->
           lab.inventory().get("/hosts/" + name + "/address");
       case "subnet" -> value("node1", null).replaceFirst("\\d+$", "0/24");

@@ -22,7 +22,7 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
   /** Advice that needs no edit, and gives nothing up but the data of a clone. */
   private static final Pattern ADVICE =
       Pattern.compile(
-          "groundwork ((?:rebuild|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*| --lose node\\d:[\\w:/,-]+)*)");
+          "groundwork ((?:rebuild|recover|restart|start|reboot|rebalance)(?: -i \\S+| --(?:host|only|limit|connector) [a-z][\\w-]*(?:,[\\w-]+)*| --lose node\\d:[\\w:/,-]+)*)");
 
   /** Power and disks have returned before a recovery, so what is still missing is lost. */
   private static final Set<Premise> KNOWN =

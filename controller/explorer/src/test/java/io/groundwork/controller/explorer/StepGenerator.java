@@ -85,7 +85,7 @@ final class StepGenerator {
     List<StepKind> kinds = new ArrayList<>(StepKind.ALL);
     kinds.add(StepKind.of(GO_BACK, 12, inventories.stream().map(present::editsTo).toList()));
     kinds.add(StepKind.of(WRONG_VALUE, 3, wrongValues(present)));
-    kinds.removeIf(kind -> before.size() < kind.after() || kind.choices(present).isEmpty());
+    kinds.removeIf(kind -> !kind.canFollow(before) || kind.choices(present).isEmpty());
     StepKind kind = draw(kinds, Coverage.lastKind(before));
 
     String run = kind.commands().isEmpty() ? commandAfterEdit(present) : any(kind.commands());

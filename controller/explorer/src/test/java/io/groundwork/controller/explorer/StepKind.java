@@ -13,6 +13,7 @@ record StepKind(
     int weight,
     boolean alone,
     int after,
+    @Nullable String follows,
     List<String> when,
     @Nullable String part,
     List<Map<String, JsonNode>> edits,
@@ -33,7 +34,7 @@ record StepKind(
 
   /** Returns a kind whose edits are computed. */
   static StepKind of(String name, int weight, List<Map<String, JsonNode>> edits) {
-    return new StepKind(name, weight, false, 0, null, null, edits, null, null, null);
+    return new StepKind(name, weight, false, 0, null, null, null, edits, null, null, null);
   }
 
   private static Map<String, JsonNode> afterPart(
@@ -41,6 +42,11 @@ record StepKind(
     Map<String, JsonNode> all = new LinkedHashMap<>(part == null ? Map.of() : World.part(part));
     all.putAll(edits);
     return all;
+  }
+
+  boolean canFollow(List<Step> before) {
+    return before.size() >= after
+        && (follows == null || before.stream().anyMatch(step -> step.kind().equals(follows)));
   }
 
   /** Checks whether both kinds need the same part of the inventory. */

@@ -26,7 +26,8 @@ record Workstation(Lab lab) {
   /** Longer than Groundwork's longest wait without progress, the 30 minutes of a rebuild. */
   private static final Duration HANG = Duration.ofMinutes(35);
 
-  private static final Set<String> WITHOUT_QUESTION = Set.of("plan", "verify", "status", "client");
+  private static final Set<String> WITHOUT_QUESTION =
+      Set.of("plan", "verify", "status", "client", "backup");
   private static final Pattern EVENT =
       Pattern.compile("\"outcome\":\"changed\"|\"event\":\"(gate|note)\"");
 
@@ -60,6 +61,8 @@ record Workstation(Lab lab) {
         Map.of(
             "XDG_STATE_HOME",
             folder().toString(),
+            "GROUNDWORK_BACKUP_PASSPHRASE",
+            "passphrase of the explorer",
             "EXPLORED_LAB",
             lab.directory().getFileName().toString()),
         words.toArray(String[]::new));
