@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
+import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.review.ChangeReview;
@@ -117,10 +118,17 @@ public final class StopCommand extends HostCommand {
         hosts.reached().stream()
             .filter(host -> context.changeableHosts().contains(host.name()))
             .toList();
-    return new Stop(plan, Outage.of(Outage.Kind.STOP, selected));
+    DamageSearch search = new DamageSearch(context);
+    List<Event.Finding> lostLogs = new ArrayList<>();
+    for (ComponentToStop part : parts(context, plan)) {
+      lostLogs.addAll(
+          search.beforeStop(hosts, part.stopping(), part.phase().component() + ".service"));
+    }
+    return new Stop(plan, Outage.of(Outage.Kind.STOP, selected), lostLogs);
   }
 
-  private record Stop(ClusterPlan plan, Outage outage) implements IntendedChange {}
+  private record Stop(ClusterPlan plan, Outage outage, List<Event.Finding> ownFindings)
+      implements IntendedChange {}
 
   /** Returns the components in the order of stopping, which is the playbook's order reversed. */
   private static List<ComponentToStop> parts(RunContext context, ClusterPlan plan) {

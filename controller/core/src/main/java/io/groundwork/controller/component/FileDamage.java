@@ -1,10 +1,13 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.data.QuorumLogs;
+import io.groundwork.agent.facts.FactRequest.PathState;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.agent.query.DamagedFiles.Segments;
 import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
@@ -33,40 +36,60 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
             nodeQueries);
   }
 
-  /** Looks for them only if the member has lost a log that its guard has noted. */
-  public static Optional<FileDamage> afterLostLog(
-      String host, String unit, List<String> directories, NodeQueries nodeQueries) {
-    return find(
-        host,
-        new DamagedFiles.Query(
-            unit, directories, Segments.NONE, null, SEARCH_MILLIS, DamagedFiles.Occasion.LOG_LOST),
-        nodeQueries);
+  /**
+   * Returns the error about a stopped voter that has lost a log which its guard has noted. A start
+   * deletes that note, so a missing answer is an error, too.
+   */
+  public static Optional<Finding> lostLog(
+      String host, Facts facts, String unit, List<String> directories, NodeQueries nodeQueries) {
+    String note = new QuorumLogs(unit).file();
+    if (directories.isEmpty()
+        || facts.isListening(unit)
+        || facts.answer(new PathState(note)).file() == null) {
+      return Optional.empty();
+    }
+    var result = nodeQueries.ask(host, query(unit, directories, DamagedFiles.Occasion.LOG_LOST));
+    if (!result.isAnswered()) {
+      return Optional.of(
+          Finding.error(
+              host,
+              CHECK,
+              "the logs of " + unit + " were not checked: " + result.why(),
+              "if one is missing, the member would vote without the changes in it",
+              Advice.when(Premise.CAUSE_REMOVED, AdviceStep.again())
+                  .or(
+                      Premise.LOSS_ACCEPTED,
+                      HostTask.RUN_AS_ROOT.on(host, "rm " + note),
+                      AdviceStep.again())));
+    }
+    List<DamagedFile> files = result.answer().files();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FileDamage(host, unit, files).finding());
   }
 
-  /** Returns the error about a running ZooKeeper member that has lost a log. */
+  /**
+   * Returns the error about a running ZooKeeper member that has lost a log.
+   *
+   * @param isNeeded whether the ensemble has no majority without it, and so could not rebuild it
+   */
   public static Optional<Finding> lostWhileRunning(
-      String host, int members, List<String> directories, NodeQueries nodeQueries) {
+      String host, boolean isNeeded, List<String> directories, NodeQueries nodeQueries) {
     String unit = QuorumLogs.ZOOKEEPER;
     DamagedFiles.Query query =
-        new DamagedFiles.Query(
-            unit,
-            directories,
-            Segments.NONE,
-            null,
-            SEARCH_MILLIS,
-            DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+        query(unit, directories, DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
     String why =
         "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back";
     return find(host, query, nodeQueries)
         .map(
             damage ->
-                members == 1
+                isNeeded
                     ? Finding.error(
                         host,
                         CHECK,
                         damage.seen(),
                         why,
-                        "Do not stop ZooKeeper: it has no other member. Restore the file, or wait for the next snapshot, which comes after at most snapCount transactions.")
+                        "Do not stop ZooKeeper: no majority runs without this member. Start any member that is down, restore the file, or wait for the next snapshot, which comes after at most snapCount transactions.")
                     : Finding.error(
                         host,
                         CHECK,
@@ -75,6 +98,11 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
                         Advice.of(
                             HostTask.STOP_UNIT.on(host, unit),
                             AdviceStep.run("rebuild", "--host", host))));
+  }
+
+  private static DamagedFiles.Query query(
+      String unit, List<String> directories, DamagedFiles.Occasion occasion) {
+    return new DamagedFiles.Query(unit, directories, Segments.NONE, null, SEARCH_MILLIS, occasion);
   }
 
   /** Returns the files that a search finds; nothing if the host does not answer. */

@@ -41,11 +41,9 @@ record HostDamage(List<DamagedMember> members) {
     for (String component : context.runInputs().components().keySet()) {
       search.member(component, Segments.NONE).ifPresent(members::add);
     }
-    PlanContext alone =
-        new PlanContext(context.runInputs().inventory(), Map.of(host.name(), facts), Map.of());
     if (members.isEmpty()
         && new InstalledMachine(facts).hasStarted(Broker.UNIT)
-        && new MissingData(context, alone).on(host).isEmpty()) {
+        && new MissingData(context, search.alone()).on(host).isEmpty()) {
       Segments segments = facts.isListening(Broker.UNIT) ? Segments.ALL : Segments.FLUSHED;
       search.member(Broker.NAME, segments).ifPresent(members::add);
     }
@@ -67,6 +65,10 @@ record HostDamage(List<DamagedMember> members) {
   }
 
   private record Search(RunContext context, Host host, Facts facts) {
+
+    PlanContext alone() {
+      return new PlanContext(context.runInputs().inventory(), Map.of(host.name(), facts), Map.of());
+    }
 
     Optional<DamagedMember> member(String component, Segments segments) {
       String unit = component + ".service";
@@ -94,6 +96,10 @@ record HostDamage(List<DamagedMember> members) {
     private DamagedFiles ask(DamagedFiles.Query query) {
       QueryResult<DamagedFiles> result = context.sessionPool().ask(host.name(), query);
       if (!result.isAnswered()) {
+        // No start would notice a lost log.
+        context.stopAtError(
+            new DamageSearch(context)
+                .lostLog(alone(), host.name(), query.unit()).stream().toList());
         context.report(
             Finding.warning(
                 host.name(),

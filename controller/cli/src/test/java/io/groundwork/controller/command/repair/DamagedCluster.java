@@ -6,6 +6,8 @@ import io.groundwork.controller.command.InstallCommand;
 import io.groundwork.controller.command.RestartCommand;
 import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.command.StopCommand;
+import io.groundwork.controller.command.reboot.RebootOperation;
+import io.groundwork.controller.command.reboot.RebootOptions;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.command.rebuild.RebuildOperation;
 import io.groundwork.controller.command.recover.RecoverOperation;
@@ -28,6 +30,7 @@ import io.groundwork.controller.report.history.RunLogs;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -293,6 +296,14 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
       case "restart" -> CommandLine.populateCommand(new RestartCommand(), "--yes");
       case "status" -> new StatusOperation(false, new RunLogs(Path.of("/nonexistent")));
       case "stop" -> CommandLine.populateCommand(new StopCommand(), "--yes");
+      case "reboot" ->
+          new RebootOperation(
+              new RebootOptions(
+                  null,
+                  false,
+                  Duration.ofMinutes(1),
+                  command.contains("--dry-run"),
+                  UserConsent.GIVEN));
       case "rebuild" ->
           new RebuildOperation(
               new RebuildOperation.RebuildOptions(

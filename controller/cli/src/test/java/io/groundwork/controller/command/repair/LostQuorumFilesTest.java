@@ -3,11 +3,17 @@ package io.groundwork.controller.command.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.QuorumLogs;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.topics.FullDisks;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
+import io.groundwork.controller.engine.apply.StageControl;
+import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.fixture.Damage;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +75,7 @@ class LostQuorumFilesTest {
     cluster.repair("start");
   }
 
-  private static void loseALog(SimulatedHost host) {
+  static void loseALog(SimulatedHost host) {
     host.files.put(new QuorumLogs(ZooKeeper.UNIT).file(), "");
     DamagedFile log = new DamagedFile("version-2/log.5", "is missing", List.of(), null);
     host.damage =
@@ -127,5 +133,84 @@ class LostQuorumFilesTest {
 
     assertThat(cluster.expect(3, "start").problems()).contains("log.5 is missing");
     assertThat(cluster.running(ZooKeeper.UNIT)).isEmpty();
+  }
+
+  @Test
+  void aVoterWithAGapStaysDownBesideTheDeadDiskOfItsBroker() {
+    DamagedCluster cluster = withoutLogs(Mode.ZOOKEEPER);
+    loseALog(cluster.host("node1"));
+    cluster.damage("node1", Damage.DISK_DEAD);
+
+    assertThat(cluster.expect(4, "start").problems()).contains("log.5 is missing");
+    assertThat(cluster.running(ZooKeeper.UNIT)).containsExactly("node2", "node3");
+  }
+
+  @Test
+  void aVoterStaysDownUntilItsLogsCanBeChecked() {
+    DamagedCluster cluster = withoutLogs(Mode.ZOOKEEPER);
+    loseALog(cluster.host("node3"));
+    cluster.host("node3").damage = query -> new Answer.Failure("no answer in time", false);
+
+    assertThat(cluster.expect(3, "start").problems()).contains("were not checked");
+    assertThat(cluster.expect(3, "rebuild --host node3").problems()).contains("were not checked");
+    assertThat(cluster.running(ZooKeeper.UNIT)).containsExactly("node1", "node2");
+
+    cluster.host("node3").damage = query -> DamagedFiles.NONE;
+    cluster.expect(0, "start");
+  }
+
+  @Test
+  void emptyMembersFormNoEnsembleWhileTheOneWithDataIsAway() {
+    DamagedCluster cluster = withoutLogs(Mode.ZOOKEEPER);
+    List.of("node1", "node2").forEach(host -> cluster.host(host).erase(VERSION));
+    cluster.damage("node3", Damage.MACHINE_DOWN);
+
+    assertThat(cluster.expect(4, "start").problems())
+        .contains("none of them leads", "groundwork recover");
+    assertThat(cluster.running(ZooKeeper.UNIT)).isEmpty();
+
+    cluster.mend("node3", Damage.MACHINE_DOWN);
+    cluster.repair("recover");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void freeingAFullDiskStartsNoVoterWithoutALog(Mode mode) {
+    DamagedCluster cluster = withoutLogs(mode, "node2");
+
+    startBesideAFullDisk(cluster);
+
+    assertThat(cluster.running(cluster.kafka.voterUnit())).containsExactly("node1", "node3");
+  }
+
+  @Test
+  void freeingAFullDiskStartsNoVoterWithAGap() {
+    DamagedCluster cluster = withoutLogs(Mode.ZOOKEEPER);
+    loseALog(cluster.host("node2"));
+
+    startBesideAFullDisk(cluster);
+
+    assertThat(cluster.running(ZooKeeper.UNIT)).containsExactly("node1", "node3");
+  }
+
+  @Test
+  void freeingAFullDiskStartsNoCombinedControllerWithoutItsMetadata() {
+    DamagedCluster cluster = RecoverAdoptedTest.adopted(true);
+    cluster.kafka.hosts.forEach(host -> host.stop(Broker.UNIT));
+    cluster.host("node2").erase(SimulatedHost.LOGS + "/__cluster_metadata-0");
+
+    startBesideAFullDisk(cluster);
+
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node3");
+  }
+
+  private static void startBesideAFullDisk(DamagedCluster cluster) {
+    cluster.damage("node1", Damage.DISK_FULL);
+    cluster.scenario.run(
+        context -> {
+          PlanContext hosts = new Preflight(context).connect(Preflight.Access.CHANGE);
+          context.sessionPool().allowChanges();
+          FullDisks.of(new StageControl(context), hosts).orElseThrow().startOthers();
+        });
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoverAdoptedTest {
   private static final String CONTROLLER_ONLY = "/etc/kafka/controller-only.properties";
 
-  private static DamagedCluster adopted(boolean isCombined) {
+  static DamagedCluster adopted(boolean isCombined) {
     Map<String, String> settings = new HashMap<>(Map.of("/components/kafka/adopted", "true"));
     if (isCombined) {
       settings.put("/components/kafka/combined", "true");

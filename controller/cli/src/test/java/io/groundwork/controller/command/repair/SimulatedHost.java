@@ -60,6 +60,9 @@ final class SimulatedHost extends FakeSession {
   public List<String> outdatedReplicas = List.of();
   final Set<String> running = new TreeSet<>();
 
+  /** The units that need a restart. */
+  final Set<String> outdatedUnits = new TreeSet<>();
+
   /** How often restart has started a service. */
   int starts;
 
@@ -140,7 +143,7 @@ final class SimulatedHost extends FakeSession {
         && !faults.contains(Damage.REINSTALLED)
         && !has(Damage.DISK_FULL, disk)
         && !isDead(disk)
-        && (!kafka.hasTopic() || !list(disk).isEmpty());
+        && (!kafka.hasTopic() || !Set.of("myid").containsAll(list(disk)));
   }
 
   /** An unmounted disk shows no other damage. */
@@ -287,6 +290,9 @@ final class SimulatedHost extends FakeSession {
     requireReadable(touchedBy(resource));
     boolean isSame;
     if (resource instanceof Service service) {
+      if (outdatedUnits.contains(service.unit())) {
+        return Drift.of(Drift.RESTART, "old", "new");
+      }
       return running.contains(service.unit()) ? Drift.NONE : Drift.of(Drift.RUNNING, "no", "yes");
     } else if (resource instanceof Service.ServiceRestarted restarted) {
       if (!running.contains(restarted.unit())) {
@@ -335,6 +341,7 @@ final class SimulatedHost extends FakeSession {
 
   private void change(Resource resource) {
     applied.add(resource);
+    onApplied.accept(resource);
     SimulatedCopies.change(this, resource);
     if (resource instanceof File file) {
       files.put(file.path(), file.content());

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
@@ -154,6 +155,14 @@ public final class ClusterServices {
     context.stopAtError(
         new PlanEffects(observe(hosts, service -> service), context.sessionPool(), Map.of())
             .membersWithoutData());
+    DamageSearch search = new DamageSearch(context);
+    for (Phase phase : phases) {
+      String unit = phase.component() + ".service";
+      context.stopAtError(
+          members(phase, hosts).stream()
+              .flatMap(host -> search.lostLog(planContext, host, unit).stream())
+              .toList());
+    }
   }
 
   /** Enables and starts the service of a component, if it has one. */

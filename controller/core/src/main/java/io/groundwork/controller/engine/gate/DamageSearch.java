@@ -9,11 +9,15 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.diagnosis.RecognizedCause;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Looks for damaged files in the data directories of members that fail. */
 public record DamageSearch(RunContext context) {
@@ -22,7 +26,7 @@ public record DamageSearch(RunContext context) {
   public List<String> directories(String name, String unit) {
     Inventory inventory = context.runInputs().inventory();
     Host host = inventory.hosts().get(name);
-    String role = unit.replaceFirst("\\.service$", "");
+    String role = role(unit);
     Component component = context.runInputs().components().get(role);
     return host == null || component == null || !host.has(role)
         ? List.of()
@@ -36,19 +40,63 @@ public record DamageSearch(RunContext context) {
     return FileDamage.find(host, unit, directories(host, unit), context.sessionPool());
   }
 
+  /** Returns the error about a stopped voter that has lost a log. */
+  public Optional<Finding> lostLog(PlanContext hosts, String host, String unit) {
+    Facts facts = hosts.facts().getOrDefault(host, Facts.NONE);
+    return QuorumLogs.UNITS.contains(unit)
+        ? FileDamage.lostLog(
+            host, facts, unit, readableDirectories(hosts, host, unit), context.sessionPool())
+        : Optional.empty();
+  }
+
   /** Returns the error about a running ZooKeeper member that has lost a log. */
   public Optional<Finding> ofRunning(PlanContext hosts, String host, String unit) {
-    Facts facts = hosts.facts().getOrDefault(host, Facts.NONE);
     if (!unit.equals(QuorumLogs.ZOOKEEPER)
-        || !facts.isListening(unit)
-        || !facts.unreadable().isEmpty()) {
+        || !hosts.facts().getOrDefault(host, Facts.NONE).isListening(unit)) {
       return Optional.empty();
     }
-    List<String> directories = directories(host, unit);
+    List<String> directories = readableDirectories(hosts, host, unit);
     return directories.isEmpty()
         ? Optional.empty()
         : FileDamage.lostWhileRunning(
-            host, hosts.inventory().with("zookeeper").size(), directories, context.sessionPool());
+            host,
+            !hasMajority(hosts, other -> !other.equals(host)),
+            directories,
+            context.sessionPool());
+  }
+
+  /**
+   * Returns the findings about members that stop and stay down. They are warnings if a majority has
+   * all its logs: that starts without them, and can rebuild them.
+   */
+  public List<Finding> beforeStop(PlanContext hosts, Set<String> stopping, String unit) {
+    List<Finding> lost =
+        stopping.stream().flatMap(host -> ofRunning(hosts, host, unit).stream()).toList();
+    return !lost.isEmpty() && hasMajority(hosts, host -> ofRunning(hosts, host, unit).isEmpty())
+        ? lost.stream().map(each -> each.withLevel(Level.WARNING)).toList()
+        : lost;
+  }
+
+  /** Checks whether the running ZooKeeper members that pass a test are a majority. */
+  private static boolean hasMajority(PlanContext hosts, Predicate<String> counts) {
+    String role = role(QuorumLogs.ZOOKEEPER);
+    long running =
+        hosts.hostsWith(role).stream()
+            .filter(host -> hosts.facts(host).isListening(QuorumLogs.ZOOKEEPER))
+            .filter(host -> counts.test(host.name()))
+            .count();
+    return running > hosts.inventory().with(role).size() / 2;
+  }
+
+  /** A repair starts a member beside the dead disk of another one, so only its own paths count. */
+  private List<String> readableDirectories(PlanContext hosts, String host, String unit) {
+    return new UnreadableParts(context, hosts).on(host).contains(role(unit))
+        ? List.of()
+        : directories(host, unit);
+  }
+
+  private static String role(String unit) {
+    return unit.replaceFirst("\\.service$", "");
   }
 
   /** Returns the files as the cause of a failure. A log often has only their consequences. */

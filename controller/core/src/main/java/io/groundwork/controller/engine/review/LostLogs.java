@@ -1,38 +1,73 @@
 package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.data.QuorumLogs;
-import io.groundwork.agent.facts.FactRequest.PathState;
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Finds the voters that have lost a log. They would start without it, and vote. A start by
  * Groundwork opens their guard, so the review must refuse it.
  */
-record LostLogs(RunContext context, PlanContext hosts) {
+record LostLogs(RunContext context, IntendedChange change) {
 
-  /** Returns the findings about the members that a plan starts. */
-  List<Finding> ofStarted(ClusterPlan plan) {
-    return plan.drifted()
-        .flatMap(
-            item ->
-                startedUnit(item)
-                    .flatMap(unit -> beforeStart(item.hostPhase().host(), unit).stream()))
+  List<Finding> findings() {
+    return Stream.of(ofStarted(), ofRebooted(), ofLeaving())
+        .flatMap(each -> each)
         .distinct()
         .toList();
   }
 
-  private Optional<Finding> beforeStart(String host, String unit) {
-    return of(host, unit).or(() -> new DamageSearch(context).ofRunning(hosts, host, unit));
+  static boolean isLostLog(Event event) {
+    return event instanceof Finding finding && finding.check().equals(FileDamage.CHECK);
+  }
+
+  private Stream<Finding> ofStarted() {
+    PlanContext hosts = change.plan().planContext();
+    return change
+        .plan()
+        .drifted()
+        .flatMap(
+            item ->
+                startedUnit(item)
+                    .flatMap(
+                        unit ->
+                            search(hosts)
+                                .lostLog(hosts, item.host(), unit)
+                                .or(() -> search(hosts).ofRunning(hosts, item.host(), unit))
+                                .stream()));
+  }
+
+  /** The plan of a reboot or a reinstall has no drift for a member that runs. */
+  private Stream<Finding> ofRebooted() {
+    return Stream.ofNullable(change.outage())
+        .filter(outage -> outage.kind().isTemporary())
+        .flatMap(outage -> outage.hosts().stream())
+        .flatMap(host -> ofRunning(change.plan().planContext(), host.name()));
+  }
+
+  /** A leader restarts before it is removed, and votes until the others have restarted. */
+  private Stream<Finding> ofLeaving() {
+    return Stream.ofNullable(change.removal())
+        .filter(removal -> removal.components().contains("zookeeper"))
+        .flatMap(
+            removal ->
+                removal.hosts().stream().flatMap(host -> ofRunning(removal.planContext(), host)));
+  }
+
+  private Stream<Finding> ofRunning(PlanContext hosts, String host) {
+    return search(hosts).ofRunning(hosts, host, QuorumLogs.ZOOKEEPER).stream();
+  }
+
+  private DamageSearch search(PlanContext hosts) {
+    return new DamageSearch(context.withInventory(hosts.inventory()));
   }
 
   private static Stream<String> startedUnit(ClusterPlan.Item item) {
@@ -40,21 +75,5 @@ record LostLogs(RunContext context, PlanContext hosts) {
       return Stream.of(restarted.unit());
     }
     return item.resource() instanceof Service service ? Stream.of(service.unit()) : Stream.empty();
-  }
-
-  /** Asks the host only if its guard has noted logs of the unit. */
-  Optional<Finding> of(String host, String unit) {
-    Facts facts = hosts.facts().getOrDefault(host, Facts.NONE);
-    if (!QuorumLogs.UNITS.contains(unit)
-        || facts.answer(new PathState(new QuorumLogs(unit).file())).file() == null
-        || facts.isListening(unit)
-        || !facts.unreadable().isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> directories = new DamageSearch(context).directories(host, unit);
-    return directories.isEmpty()
-        ? Optional.empty()
-        : FileDamage.afterLostLog(host, unit, directories, context.sessionPool())
-            .map(FileDamage::finding);
   }
 }

@@ -63,7 +63,13 @@ final class ReviewRounds {
     outages.clear();
     boolean passes = context.report(change.ownFindings());
     for (ReviewCheck check : checks(Round.PLAN)) {
-      boolean isMet = report(run(check, change, target), setsAside);
+      // A lost log belongs to a member that the change starts, so no repair can do without it.
+      boolean isMet =
+          report(
+              run(check, change, target),
+              event ->
+                  !(check == ReviewCheck.DATA && LostLogs.isLostLog(event))
+                      && setsAside.test(event));
       passes &= isMet;
       if (!isMet && check == ReviewCheck.DATA) {
         // The later checks would advise an install, which cannot bring data back.
@@ -153,7 +159,7 @@ final class ReviewRounds {
                   dataReview
                       .check(plan, change.membersWithoutData(context.sessionPool()), losses)
                       .stream(),
-                  new LostLogs(own, hosts).ofStarted(plan).stream())
+                  new LostLogs(context, change).findings().stream())
               .toList();
       case FILES -> ChangedFiles.findings(change.inventoryPlan());
       case CHANGES ->

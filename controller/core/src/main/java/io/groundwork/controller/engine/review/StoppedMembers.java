@@ -8,6 +8,7 @@ import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.UnreadableParts;
+import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
@@ -116,7 +117,9 @@ public final class StoppedMembers {
             component,
             key ->
                 stopped.stream()
-                    .flatMap(host -> new LostLogs(context, hosts).of(host.name(), unit).stream())
+                    .flatMap(
+                        host ->
+                            new DamageSearch(context).lostLog(hosts, host.name(), unit).stream())
                     .toList()));
     MissingData missing = new MissingData(context, hosts);
     return stopped.stream()

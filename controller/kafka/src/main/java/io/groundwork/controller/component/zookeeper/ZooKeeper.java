@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.HostData;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.service.KeptFiles;
@@ -70,6 +71,13 @@ public final class ZooKeeper {
   public static boolean isNew(PlanContext planContext) {
     return planContext.hostsWith(NAME).stream()
         .noneMatch(host -> remembers(host, planContext.facts(host)));
+  }
+
+  /** Checks whether a member lacks its data or all its logs, in a directory that has had files. */
+  public static boolean lacksLogs(Host host, Facts facts) {
+    MemberData data = MemberData.of(host, facts);
+    return (data.isBare() || !data.hasLog())
+        && HostData.of(facts).hasBeenFilled(data.logDirectory());
   }
 
   /** Checks whether a member may have data. A disk that is not mounted yet may contain it. */

@@ -207,9 +207,9 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       }
       return new Verdict.NotYet(
           lack()
-              + ", but others do, and none of them leads: a majority that includes it"
+              + ", but others may, and none of them leads: a majority that includes it"
               + " may not"
-              + " have all acknowledged data. Start the other members first, or restore its data");
+              + " have all acknowledged data. Start the other members first, restore its data, or run groundwork recover");
     }
 
     private String lack() {
@@ -221,6 +221,9 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
      * then, according to its current state.
      */
     private boolean remembers(Member other, NodeQueries nodeQueries) {
+      if (gone.planContext().isAway(other.host(), ZooKeeper.NAME)) {
+        return true; // Its data may be out of sight, and the only copy.
+      }
       Facts facts = gone.planContext().facts(other.host());
       MemberData data =
           MemberData.awaits(other.host(), facts)

@@ -70,7 +70,7 @@ record FixedVoters(Host host) {
         && !Broker.settings(host).properties().containsKey(RunningProcess.METADATA_DIR);
   }
 
-  private List<String> directories() {
+  List<String> directories() {
     return isInLogDirectories()
         ? Broker.settings(host).logDirs()
         : List.of(Controllers.settings(host).dataDir());

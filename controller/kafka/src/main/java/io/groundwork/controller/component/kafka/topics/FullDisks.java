@@ -15,9 +15,11 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
+import io.groundwork.controller.component.kafka.controller.VoterLogs;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,17 +51,18 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                     run,
                     hosts,
                     brokers,
-                    startable(run, brokers)
+                    startable(run, hosts, brokers)
                         .map(FullBroker::of)
                         .filter(each -> !each.directories().isEmpty())
                         .toList()))
         .filter(disks -> !disks.full.isEmpty());
   }
 
-  private static Stream<Broker> startable(RunControl run, Brokers brokers) {
+  private static Stream<Broker> startable(RunControl run, PlanContext hosts, Brokers brokers) {
     return brokers.reachable().stream()
         .filter(each -> run.changeableHosts().contains(each.name()) && !each.process().isForeign())
-        .filter(each -> BrokerData.of(each).state() == BrokerData.State.INTACT);
+        .filter(each -> BrokerData.of(each).state() == BrokerData.State.INTACT)
+        .filter(each -> !new VoterLogs(hosts, run.nodeQueries()).areLost(each.host(), Broker.UNIT));
   }
 
   /** Returns the hosts, for messages. */
@@ -163,6 +166,7 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                     new InstalledMachine(hosts.facts(host)).hasStarted(unit)
                         && hosts.facts(host).pendingTakeover(unit) == null
                         && !HostData.of(hosts.facts(host)).isGuardClosed(unit))
+            .filter(host -> hasItsLogs(host, unit))
             .forEach(
                 host ->
                     starts
@@ -170,7 +174,7 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                         .add(new Service.ServiceRestarted(unit, 0)));
       }
     }
-    startable(run, brokers)
+    startable(run, hosts, brokers)
         .filter(each -> FullBroker.of(each).directories().isEmpty())
         .forEach(
             each ->
@@ -178,6 +182,17 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                     .computeIfAbsent(each.name(), name -> new ArrayList<>())
                     .add(new Service.ServiceRestarted(Broker.UNIT, 0)));
     apply(starts);
+  }
+
+  private boolean hasItsLogs(Host host, String unit) {
+    boolean areLost = new VoterLogs(hosts, run.nodeQueries()).areLost(host, unit);
+    if (areLost) {
+      run.note(
+          host.name(),
+          "",
+          unit + " may lack a log, and stays down; 'groundwork start' says what it needs");
+    }
+    return !areLost;
   }
 
   private RunControl.PlannedPhases plan(Map<String, List<Resource>> work) {
