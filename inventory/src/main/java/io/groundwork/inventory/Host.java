@@ -54,6 +54,14 @@ public record Host(
         name, address, roles, groups, ssh, sudo, accept, Collections.unmodifiableMap(all));
   }
 
+  /** Returns the same host for a run that leaves a role to a later one. It stays in the roles. */
+  public Host postponing(String role) {
+    Map<String, Record> rest = new LinkedHashMap<>(settings);
+    rest.remove(role);
+    return new Host(
+        name, address, roles, groups, ssh, sudo, accept, Collections.unmodifiableMap(rest));
+  }
+
   /** Returns the same host, whose key must be known already. */
   public Host withStrictHostKeys() {
     Ssh strict =

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.recovery.CopyHolder;
@@ -57,10 +58,16 @@ record ClusterLosses(
     List<QuorumSurvey> surveys = new ArrayList<>();
     List<QuorumSurvey> lost = new ArrayList<>();
     for (MetadataQuorum quorum : MetadataQuorum.of(hosts).subList(0, read.size())) {
-      QuorumSurvey survey = new QuorumSurvey(quorum, read.get(surveys.size()).copies());
-      surveys.add(survey);
+      surveys.add(new QuorumSurvey(quorum, read.get(surveys.size()).copies()));
+    }
+    // Brokers and migrating controllers cannot start beside a quorum that stays stopped.
+    boolean mustServe =
+        !marks.unfinished().isEmpty()
+            || hosts.inventory().keepsStages()
+            || surveys.stream().anyMatch(each -> !each.isMajority(each.intact()));
+    for (QuorumSurvey survey : surveys) {
       CopyChecks checks = new CopyChecks(context, hosts, survey, options);
-      if (checks.isLost(!marks.unfinished().isEmpty())) {
+      if (checks.isLost(mustServe)) {
         requireInstalled(context, hosts, survey);
         checks.reportCopies();
         context.stopAtError(checks.findings());
@@ -150,8 +157,15 @@ record ClusterLosses(
     }
     List<AdviceStep> steps =
         new ArrayList<>(stopped.starts((component, host) -> !damaged.contains(host)));
+    Set<String> outdated = outdatedBrokers(hosts);
+    boolean areAllStarted =
+        stopped
+            .starts(
+                (component, host) ->
+                    !damaged.contains(host) && (component.isQuorum() || !outdated.contains(host)))
+            .isEmpty();
     Optional<PartitionRepair> found =
-        steps.isEmpty() ? PartitionRepair.find(context, hosts, options) : Optional.empty();
+        areAllStarted ? PartitionRepair.find(context, hosts, options) : Optional.empty();
     if (found.isPresent()) {
       return found;
     } else if (damaged.isEmpty() && !steps.isEmpty()) {
@@ -170,6 +184,15 @@ record ClusterLosses(
             "a majority of the quorum has its data",
             Advice.of(steps.toArray(AdviceStep[]::new)),
             ExitCodes.FAILED));
+  }
+
+  /** Returns the hosts whose stopped broker has only a part of its data, such as an old backup. */
+  static Set<String> outdatedBrokers(PlanContext hosts) {
+    return hosts.hostsWith(Broker.NAME).stream()
+        .filter(
+            host -> new BrokerData(host, hosts.facts(host)).state() == BrokerData.State.INCOMPLETE)
+        .map(Host::name)
+        .collect(Collectors.toSet());
   }
 
   /** Checks whether members are down that start and rebuild would refuse for their stage. */

@@ -66,9 +66,15 @@ record ClusterReturn(
               ExitCodes.FAILED));
     }
     PlanContext whole = before;
-    if (!new ControllerOnly(before).present().isEmpty() || lacksInstalledBroker(before)) {
+    boolean hasHeldBroker = !new ControllerOnly(before).present().isEmpty();
+    boolean hasOutdatedBroker = !ClusterLosses.outdatedBrokers(before).isEmpty();
+    if (hasHeldBroker || hasOutdatedBroker || lacksInstalledBroker(before)) {
       whole = startWholeBrokers(before);
       electInSync(whole, inSync);
+    }
+    if (hasOutdatedBroker && !hasHeldBroker) {
+      // It may start only when others lead what it lacks.
+      PartitionRepair.find(context, whole, options).ifPresent(each -> each.run(areLossesShown));
     }
     // The guard of a mirror's workers reads topics, so they wait until all partitions have leaders.
     PlanContext started =

@@ -32,9 +32,9 @@ record CopyChecks(
    * Checks whether the members cannot come back as they are: too few are intact, or they would
    * start with less than the brokers have seen.
    *
-   * @param isUnfinished whether an earlier recovery was interrupted
+   * @param mustServe whether a recovery is under way, which cannot leave this quorum to start
    */
-  boolean isLost(boolean isUnfinished) {
+  boolean isLost(boolean mustServe) {
     if (!survey.isMajority(survey.intact())) {
       return true;
     }
@@ -45,20 +45,22 @@ record CopyChecks(
     if (survey.quorum().hasLeader(context.sessionPool())) {
       return false;
     }
-    if (!survey.isMajority(survey.intact().stream().filter(this::hasSystem).toList())) {
+    if (!survey.isMajority(survey.intact().stream().filter(this::canStart).toList())) {
       return true; // Each rebuild would wait for a quorum of the others.
     }
     SurvivingCopy elected = survey.newestIntact().orElseThrow();
     // A lost leader may have sent records to the brokers that no other voter has, and none needs.
-    return isUnfinished
+    return mustServe
         || (elected.end().compareTo(survey.newest().orElseThrow().end()) < 0
             && survey.intact().size() == survey.voters().size())
         || !newer(elected).isEmpty();
   }
 
-  private boolean hasSystem(SurvivingCopy member) {
-    return new InstalledMachine(hosts.facts(member.holder().host()))
-        .hasStarted(member.holder().unit());
+  /** A combined broker that lacks partitions starts only after another broker. */
+  private boolean canStart(SurvivingCopy member) {
+    CopyHolder holder = member.holder();
+    return new InstalledMachine(hosts.facts(holder.host())).hasStarted(holder.unit())
+        && !new ControllerOnly(hosts).needed().contains(holder.host());
   }
 
   void reportCopies() {

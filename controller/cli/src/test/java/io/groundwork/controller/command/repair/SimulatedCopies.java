@@ -7,6 +7,7 @@ import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.MigrationAnswer;
 import io.groundwork.agent.query.MigrationQuery;
+import io.groundwork.agent.query.MigrationQuery.State;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RecoveryAnswer;
 import io.groundwork.agent.query.RecoveryAnswer.KafkaState;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedCopies {
   static final String PRESENT = "5 100 3";
   static final String METADATA_LOG = "/__cluster_metadata-0/" + "0".repeat(20) + ".log";
+  static final String CLUSTER_ID = "aGFuZG1hZGUtY2x1c3Rlcg";
+
+  /** The file of a host on which every copy says that controllers have taken over. */
+  static final String MIGRATED = "/migrated";
+
   private static final int LEADER_EPOCH = 3;
 
   private SimulatedCopies() {}
@@ -47,8 +53,12 @@ final class SimulatedCopies {
       return copy(kafka, host, log.directory() + METADATA_LOG);
     } else if (query instanceof RecoveryQuery.ZooKeeperData data) {
       return copy(kafka, host, data.logDirectory() + "/version-2/log.1");
-    } else if (query instanceof MigrationQuery.Log) {
-      return new MigrationAnswer.LogState(null, -1);
+    } else if (query instanceof MigrationQuery.Log log) {
+      boolean isCopied =
+          host.files.containsKey(MIGRATED) && content(host, log.directory() + METADATA_LOG) != null;
+      return new MigrationAnswer.LogState(isCopied ? State.COPIED : null, -1);
+    } else if (query instanceof MigrationQuery.Znodes && host.files.containsKey(MIGRATED)) {
+      return new MigrationAnswer.ZooKeeperProgress(100L, "");
     } else if (query instanceof RecoveryQuery.Replicas) {
       long end = kafka.messages(host.brokerId);
       var log = new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, "");
@@ -67,7 +77,7 @@ final class SimulatedCopies {
 
   /** Gives a host the disks of a cluster with static voters that was set up by hand. */
   static void formatStatic(SimulatedKafka kafka, SimulatedHost host) {
-    String identity = "version=1\ncluster.id=aGFuZG1hZGUtY2x1c3Rlcg\nnode.id=";
+    String identity = "version=1\ncluster.id=" + CLUSTER_ID + "\nnode.id=";
     host.files.put(SimulatedHost.LOGS + "/meta.properties", identity + host.brokerId);
     host.files.put(kafka.voterData() + "/meta.properties", identity + kafka.voterId(host));
     host.files.put(kafka.voterData() + METADATA_LOG, "");
@@ -111,7 +121,7 @@ final class SimulatedCopies {
         Map.of(path, (long) text.length()),
         voters,
         kafka.quorum.stream().map(kafka::voterId).toList(),
-        new KafkaState("", partitions, 0, false),
+        new KafkaState(CLUSTER_ID, partitions, 0, host.files.containsKey(MIGRATED)),
         null);
   }
 

@@ -309,7 +309,7 @@ final class SimulatedKafka {
           ? REFUSED
           : new Answer.Text("Zxid: 0x1\nMode: " + (rank > 0 ? "follower" : first));
     } else if (query instanceof KafkaQuery.Quorum || query instanceof KafkaQuery.StaticQuorum) {
-      FakeQuorum state = FakeQuorum.of().active(controller());
+      FakeQuorum state = FakeQuorum.of().active(voterId(voters().get(0)));
       quorum.forEach(each -> state.voter(voterId(each), voters().contains(each) ? 0 : 60_000));
       return state.answer(host.host(), query);
     } else if (query instanceof KafkaQuery.RemoveVoter removal) {

@@ -159,7 +159,7 @@ final class InstalledCheck {
     for (Component component : context.components()) {
       String name = component.schema().name();
       boolean isListed =
-          component.schema().isOnEveryHost() ? host.roles().contains(name) : host.has(name);
+          host.roles().contains(name) || (!component.schema().isOnEveryHost() && host.has(name));
       if (!isListed
           && (installed.has(name) || isLeftRunning(host, name))
           && concerns(name, target.hosts().contains(host.name()))) {

@@ -9,6 +9,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Names and addresses of ZooKeeper, for this package and for components that use the ensemble. */
@@ -49,6 +50,21 @@ public final class ZooKeeper {
   /** Returns the members; none if the id of one is unknown. */
   public static List<Member> members(PlanContext planContext) {
     return Ensemble.of(planContext).map(Ensemble::members).orElse(List.of());
+  }
+
+  /** Returns the hosts that the inventory adds to an ensemble, and that have not begun to join. */
+  public static List<Host> futureMembers(PlanContext planContext) {
+    Set<Set<Integer>> lists =
+        Ensemble.of(planContext)
+            .map(all -> ServerLists.of(planContext, all).ids())
+            .orElse(Set.of());
+    return members(planContext).stream()
+        .filter(
+            each -> !lists.isEmpty() && lists.stream().noneMatch(ids -> ids.contains(each.id())))
+        .filter(each -> !each.hasStarted())
+        .map(Member::host)
+        .filter(host -> !MemberData.of(host, planContext.facts(host)).remembers())
+        .toList();
   }
 
   /** Asks the members that can be reached. One serves only while there is a leader. */

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 @AutoService(Component.class)
 public final class ZooKeeperComponent implements MemberComponent, InstalledValues {
 
+  private static final String LIST_CHANGES =
+      "all ZooKeeper members must take part when their list changes";
+
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -175,13 +178,23 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
 
   @Override
   public @Nullable String changeBlockedBy(PlanContext planContext) {
+    boolean hasTwoLists =
+        Ensemble.of(planContext)
+            .filter(all -> ServerLists.of(planContext, all).ids().size() > 1)
+            .isPresent();
+    return hasTwoLists ? LIST_CHANGES : repairBlockedBy(planContext);
+  }
+
+  /** A member may come back with a list that is in use, because their majorities overlap. */
+  @Override
+  public @Nullable String repairBlockedBy(PlanContext planContext) {
     Ensemble ensemble = Ensemble.of(planContext).orElse(null);
     if (ensemble == null) {
       return "the id of a ZooKeeper member is unknown";
     }
     Set<Integer> ids = ensemble.members().stream().map(Member::id).collect(Collectors.toSet());
-    if (!ServerLists.of(planContext, ensemble).ids().equals(Set.of(ids))) {
-      return "all ZooKeeper members must take part when their list changes";
+    if (!ServerLists.of(planContext, ensemble).ids().contains(ids)) {
+      return LIST_CHANGES;
     }
     boolean isUpgrade =
         ensemble.reachable().stream()

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import io.groundwork.inventory.Host;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
  * @param brokers with or without that broker
  * @param own its id
  */
-record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data) {
+public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data) {
   private static final int READ_MILLIS = 120_000;
 
   /** Reads the replicas of these partitions on a host; those that it lacks are left out. */
@@ -96,6 +98,14 @@ record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data) {
               .collect(Collectors.toSet()));
     }
     return outdated;
+  }
+
+  /** Returns the test whether the broker has a partition, with all that it is known to need. */
+  public Predicate<PartitionReplicas> complete(AssignedPartitions state, NodeQueries nodeQueries)
+      throws UnreadableException {
+    PartitionDirectories there = data.query(nodeQueries);
+    Set<String> outdated = outdated(state, nodeQueries);
+    return each -> there.holds(each) && !outdated.contains(each.toString());
   }
 
   /** A former leader may have a longer log, but not a higher watermark. */

@@ -66,6 +66,28 @@ public record SurvivorElection(Brokers brokers, BrokerSet lostBrokers, AssignedP
     return lines;
   }
 
+  /** Returns the partitions of which a stopped broker has more than every serving one. */
+  public List<PartitionReplicas> newerOn(
+      Broker stopped, List<PartitionReplicas> lost, NodeQueries nodeQueries)
+      throws UnreadableException {
+    List<PartitionReplicas> newer = new ArrayList<>();
+    if (lost.isEmpty()) {
+      return newer;
+    }
+    Map<String, ReplicaEnd> own =
+        ReplicaComparison.read(stopped.host(), lost, nodeQueries).orThrow(UnreadableException::new);
+    var held = lost.stream().filter(each -> own.containsKey(each.toString())).toList();
+    var disks = read(held, nodeQueries);
+    for (PartitionReplicas partition : held) {
+      ReplicaEnd here = own.getOrDefault(partition.toString(), ABSENT);
+      if (ends(partition, survivors(partition), disks).stream()
+          .allMatch(end -> isNewer(here, end))) {
+        newer.add(partition);
+      }
+    }
+    return newer;
+  }
+
   private List<Integer> survivors(PartitionReplicas partition) {
     return partition.replicas().stream()
         .filter(id -> state.registeredBrokers().contains(id) && !lostBrokers.contains(id))

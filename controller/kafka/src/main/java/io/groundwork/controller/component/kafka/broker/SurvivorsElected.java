@@ -10,7 +10,6 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
-import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import java.time.Duration;
@@ -64,12 +63,10 @@ record SurvivorsElected(KafkaMemberRecovery recovery, Facts facts, Set<String> t
   private List<PartitionReplicas> lost(AssignedPartitions state, NodeQueries nodeQueries)
       throws UnreadableException {
     BrokerData data = new BrokerData(recovery.host(), facts);
-    PartitionDirectories there = data.query(nodeQueries);
-    Set<String> outdated =
-        new ReplicaComparison(brokers(), recovery.ownIds(), data).outdated(state, nodeQueries);
+    var replicas = new ReplicaComparison(brokers(), recovery.ownIds(), data);
     return state.partitions().stream()
         .filter(each -> topics.contains(each.topic()))
-        .filter(each -> !there.holds(each) || outdated.contains(each.toString()))
+        .filter(replicas.complete(state, nodeQueries).negate())
         .filter(each -> each.inSync().stream().allMatch(recovery.ownIds()::contains))
         .toList();
   }

@@ -49,6 +49,9 @@ public record MigrationState(
       }
       hasData |= MetaProperties.of(facts, Controllers.settings(host).dataDir()) != null;
     }
+    // A recovery has found out who leads, which lost controllers no longer show.
+    boolean isLedByControllers =
+        planContext.inventory().keepsStages() && wanted(planContext.inventory()).hasControllers();
     Set<MetadataStage> brokers = EnumSet.noneOf(MetadataStage.class);
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       MetadataStage stage = RunningProcess.ofBroker(planContext.facts(host)).stage();
@@ -57,7 +60,9 @@ public record MigrationState(
         if (Controllers.isCombined(host) && stage == MetadataStage.KRAFT) {
           controllers.add(stage);
         }
-      } else if (!hasData && hasDataOfZooKeeperMode(host, planContext.facts(host))) {
+      } else if (!hasData
+          && !isLedByControllers
+          && hasDataOfZooKeeperMode(host, planContext.facts(host))) {
         brokers.add(MetadataStage.ZOOKEEPER);
       }
     }
@@ -133,8 +138,12 @@ public record MigrationState(
    * again: the brokers may have changed ZooKeeper since.
    */
   public boolean isGoingBack() {
+    boolean areBeingRecovered = isKept && wanted.hasControllers();
     return hasZooKeeperBroker()
         && !hasKraftBroker()
-        && (isControllerDisabled || (brokers.contains(MetadataStage.BRIDGED) && !hasControllers()));
+        && (isControllerDisabled
+            || (brokers.contains(MetadataStage.BRIDGED)
+                && !hasControllers()
+                && !areBeingRecovered));
   }
 }

@@ -53,6 +53,7 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
           "To go back from migrating, put the role kafka-controller back, and set kafka.metadata: zookeeper. From kraft there is no way back: restore the former inventory.");
     } else if (wanted == MetadataStage.MIGRATING
         && state.brokers().isEmpty()
+        && !state.isKept()
         && !state.hasControllers()) {
       refuse(
           "no broker has run yet",

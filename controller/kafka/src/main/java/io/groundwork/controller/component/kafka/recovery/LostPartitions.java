@@ -2,15 +2,18 @@ package io.groundwork.controller.component.kafka.recovery;
 
 import io.groundwork.agent.query.Answer.AssignedPartitions;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
+import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.broker.ReplicaComparison;
 import io.groundwork.controller.component.kafka.broker.SurvivorElection;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
-import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import io.groundwork.inventory.Host;
@@ -26,7 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * The partitions whose in-sync replicas are all lost: each is on a machine that is gone, or absent
- * from the disks of its stopped broker. A partition that a stopped broker still has waits for it.
+ * or outdated on the disks of its stopped broker. A partition that a stopped broker still has in
+ * full waits for it.
  *
  * @param brokers those that do not run count as unreachable
  */
@@ -45,11 +49,18 @@ public record LostPartitions(
     for (int id : brokers.unreachable().ids()) {
       Host host = brokers.withId(id).host();
       if (!hosts.isUnreachable(host) && lost.stream().anyMatch(p -> p.inSync().contains(id))) {
-        PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
-        lost.removeIf(each -> each.inSync().contains(id) && there.holds(each));
+        lost.removeIf(
+            replicas(brokers, id)
+                .complete(state, nodeQueries)
+                .and(each -> each.inSync().contains(id)));
       }
     }
     return new LostPartitions(hosts, brokers, state, lost);
+  }
+
+  private static ReplicaComparison replicas(Brokers brokers, int id) {
+    return new ReplicaComparison(
+        brokers, new BrokerSet(List.of(id), false), BrokerData.of(brokers.withId(id)));
   }
 
   public Set<String> topics() {
@@ -83,14 +94,10 @@ public record LostPartitions(
   /** Returns the topics that a stopped broker could lead without their data if it started now. */
   public Set<String> endangeredBy(Host host, NodeQueries nodeQueries) throws UnreadableException {
     int id = brokers.brokerOn(host.name()).id();
-    PartitionDirectories there = PartitionDirectories.query(host, nodeQueries);
     return topics(
         state.partitions().stream()
-            .filter(
-                each ->
-                    each.inSync().contains(id)
-                        && !isAnyServing(each.inSync())
-                        && !there.holds(each))
+            .filter(each -> each.inSync().contains(id) && !isAnyServing(each.inSync()))
+            .filter(replicas(brokers, id).complete(state, nodeQueries).negate())
             .toList());
   }
 
@@ -112,18 +119,27 @@ public record LostPartitions(
             .toList());
   }
 
-  /** Returns a host whose stopped broker has one of these replicas, which may be the newest. */
+  /** Returns a host whose stopped broker has a newer replica, and can start without leading it. */
   public Optional<String> stoppedSurvivor(NodeQueries nodeQueries) throws UnreadableException {
-    for (int id : brokers.unreachable().ids()) {
-      Host host = brokers.withId(id).host();
-      var assigned = all.stream().filter(each -> each.replicas().contains(id)).toList();
-      if (!hosts.isUnreachable(host)
-          && !assigned.isEmpty()
-          && assigned.stream().anyMatch(PartitionDirectories.query(host, nodeQueries)::holds)) {
-        return Optional.of(host.name());
+    for (Broker broker : stopped()) {
+      var behind =
+          all.stream()
+              .filter(
+                  each ->
+                      each.replicas().contains(broker.id()) && !each.inSync().contains(broker.id()))
+              .toList();
+      if (!election().newerOn(broker, behind, nodeQueries).isEmpty()) {
+        return Optional.of(broker.name());
       }
     }
     return Optional.empty();
+  }
+
+  private List<Broker> stopped() {
+    return brokers.unreachable().ids().stream()
+        .map(brokers::withId)
+        .filter(each -> !hosts.isUnreachable(each.host()))
+        .toList();
   }
 
   /** Says for each partition what is left of it. */
@@ -158,8 +174,13 @@ public record LostPartitions(
         LostPartitions now = read(accepted.hosts(), brokers(), nodeChanges);
         Set<String> names =
             accepted.all().stream().map(String::valueOf).collect(Collectors.toSet());
-        List<PartitionReplicas> left =
-            now.all().stream().filter(each -> names.contains(each.toString())).toList();
+        List<PartitionReplicas> left = new ArrayList<>(now.all());
+        left.removeIf(each -> !names.contains(each.toString()));
+        for (Broker broker : now.stopped()) {
+          // An outdated in-sync replica that is still the newest leads when its broker starts.
+          var own = left.stream().filter(each -> each.inSync().contains(broker.id())).toList();
+          left.removeAll(Set.copyOf(now.election().newerOn(broker, own, nodeChanges)));
+        }
         return now.election().run(left, Map.of(), nodeChanges);
       } catch (UnreadableException e) {
         return new Verdict.NotYet(e.why());

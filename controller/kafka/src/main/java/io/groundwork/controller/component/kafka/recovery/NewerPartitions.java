@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.recovery;
 
+import io.groundwork.agent.data.CheckpointTimes;
 import io.groundwork.agent.query.RecoveryAnswer.KafkaState;
 import io.groundwork.agent.query.RecoveryAnswer.KnownPartition;
 import io.groundwork.agent.query.RecoveryAnswer.StoredReplica;
@@ -7,6 +8,7 @@ import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
@@ -98,6 +100,7 @@ public record NewerPartitions(
       Map<String, StoredReplica> replicas,
       KafkaState known,
       Map<String, Long> committed) {
+    Set<String> lacking = BrokerData.of(broker).lackingNames();
     replicas.forEach(
         (name, replica) -> {
           KnownPartition partition = known.partitions().get(name);
@@ -106,8 +109,12 @@ public record NewerPartitions(
               || !partition.inSync().contains(broker.id())) {
             return;
           }
+          boolean isShort = replica.log().end().offset() < committed.getOrDefault(name, 0L);
+          if (lacking.contains(name) || (isShort && lacking.contains(CheckpointTimes.CHECKPOINT))) {
+            return; // The replica is outdated, not the copy.
+          }
           withoutInSync.remove(name);
-          if (replica.log().end().offset() < committed.getOrDefault(name, 0L)) {
+          if (isShort) {
             doubt(
                 name,
                 "the copy counts %s as in sync for %s, but it lacks committed messages"

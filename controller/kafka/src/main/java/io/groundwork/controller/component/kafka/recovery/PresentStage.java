@@ -15,6 +15,7 @@ import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.SettingOverride;
+import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.component.zookeeper.ZooKeeperListeners;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -22,15 +23,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds where a cluster stands in a migration or a change of TLS. The next stage needs a healthy
- * cluster, so a recovery restores the present one, and leaves the rest to install.
+ * Finds where a cluster stands in a migration, or in a change of TLS or of ZooKeeper's members. The
+ * next stage needs a healthy cluster, so a recovery restores the present one, and leaves the rest
+ * to install.
  */
 public record PresentStage(PlanContext hosts) {
   private static final int LOG_MILLIS = 120_000;
 
   /** Checks whether the members have yet to reach the inventory's stage. */
   public boolean differs() {
-    return changesEncryption() || migrates();
+    return changesEncryption() || migrates() || !ZooKeeper.futureMembers(hosts).isEmpty();
   }
 
   /** Checks whether members were started with another encryption than the inventory's. */
@@ -45,7 +47,10 @@ public record PresentStage(PlanContext hosts) {
         && ZooKeeperMigration.isPending(MigrationState.of(hosts));
   }
 
-  /** Returns the inventory whose kafka.metadata names the quorum that leads the brokers. */
+  /**
+   * Returns the inventory whose kafka.metadata names the quorum that leads the brokers, and that
+   * postpones ZooKeeper's future members.
+   */
   public Inventory inventory(NodeQueries nodeQueries) throws UnreadableException {
     Inventory kept = hosts.inventory().keepingStages();
     if (migrates() && MigrationState.wanted(kept).usesZooKeeper()) {
@@ -55,29 +60,45 @@ public record PresentStage(PlanContext hosts) {
         kept = kept.with(SettingOverride.with(host, Broker.NAME, "metadata", leading));
       }
     }
+    for (Host host : ZooKeeper.futureMembers(hosts)) {
+      kept = kept.with(kept.hosts().getOrDefault(host.name(), host).postponing(ZooKeeper.NAME));
+    }
     return kept;
   }
 
-  /** Controllers that have begun to leave must never lead again, whatever their logs say. */
+  /**
+   * Controllers that have begun to leave must never lead again, whatever their logs say. Lost ones
+   * look like those that have left: only ZooKeeper knows whether a broker has taken their place.
+   */
   private boolean areControllersLeading(NodeQueries nodeQueries) throws UnreadableException {
     MigrationState state = MigrationState.of(hosts);
-
-    if (state.hasKraftBroker() || state.isGoingBack()) {
+    if (state.hasKraftBroker() || awaitsHandOver()) {
       return state.hasKraftBroker();
     }
-    MetadataQuorum quorum = new ControllerQuorum(hosts, Controllers.of(hosts).orElseThrow());
-    List<CopyHolder> holders = new ArrayList<>(quorum.members());
-    if (state.hasOnlyBridgedBrokers()) {
-      holders.addAll(quorum.observers());
-    }
-    holders.removeIf(each -> hosts.isUnreachable(each.host()));
-    for (CopyHolder each : holders) {
+    for (CopyHolder each :
+        reachable(new ControllerQuorum(hosts, Controllers.of(hosts).orElseThrow()))) {
       var query = new MigrationQuery.Log(each.logDirectory(), LOG_MILLIS);
       if (UnreadableException.expect(nodeQueries.ask(each.name(), query)).state() == State.COPIED) {
         return true;
       }
     }
-    return false;
+    MetadataQuorum ensemble = EnsembleQuorum.of(hosts).orElse(null);
+    if (ensemble == null) {
+      return false;
+    }
+    List<SurvivingCopy> copies = new ArrayList<>();
+    for (CopyHolder each : reachable(ensemble)) {
+      var copy = UnreadableException.expect(nodeQueries.ask(each.name(), ensemble.query(each)));
+      copies.add(SurvivingCopy.of(each, copy, List.of()));
+    }
+    return new QuorumSurvey(ensemble, copies)
+        .newest()
+        .filter(each -> each.copy().kafka().followsControllers())
+        .isPresent();
+  }
+
+  private List<CopyHolder> reachable(MetadataQuorum quorum) {
+    return quorum.members().stream().filter(each -> !hosts.isUnreachable(each.host())).toList();
   }
 
   /** Checks whether the controllers have stopped for the way back, and have yet to be retired. */
@@ -89,7 +110,7 @@ public record PresentStage(PlanContext hosts) {
   /** Says what a recovery with that {@link #inventory} leaves to do. */
   public String sentence() {
     MigrationState state = MigrationState.of(hosts);
-    return "The cluster is between two stages of a migration or of TLS; run install afterwards to finish that."
+    return "The cluster is between two stages of a migration, of TLS or of ZooKeeper's members; run install afterwards to finish that."
         + (state.wanted() == MetadataStage.KRAFT && state.hasMigratingController()
             ? " A rebuilt controller runs without ZooKeeper, which closes the way back for good."
             : "");

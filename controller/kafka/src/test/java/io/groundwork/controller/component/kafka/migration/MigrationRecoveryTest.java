@@ -2,8 +2,12 @@ package io.groundwork.controller.component.kafka.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.MigrationAnswer.LogState;
 import io.groundwork.agent.query.MigrationQuery.State;
+import io.groundwork.agent.query.RecoveryAnswer.KafkaState;
+import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
+import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
@@ -13,12 +17,16 @@ import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which stage a recovery restores when two machines are lost during a migration. */
 class MigrationRecoveryTest {
+  private static final MetadataCopy LED_BY_A_BROKER =
+      new MetadataCopy(new LogEnd(1, 9), 1, Map.of(), Map.of(), List.of(), KafkaState.NONE, null);
+
   private final SimulatedMigration lab = new SimulatedMigration();
 
   @ParameterizedTest
@@ -29,7 +37,7 @@ class MigrationRecoveryTest {
     "zookeeper, migrating, 12, COPIED,  MIGRATING, 2", // the metadata are copied
     "migrating, zookeeper,  2, COPIED,  MIGRATING, 2", // two brokers have returned to ZooKeeper
     "migrating, zookeeper,  6, COPIED,  ZOOKEEPER, 1", // the controllers have stopped for good
-    "migrating, zookeeper,  9, COPIED,  ZOOKEEPER, 1", // they have left
+    "migrating, zookeeper,  9,       ,  ZOOKEEPER, 1", // they have left
     "migrating, kraft,      1, COPIED,  KRAFT,     2"
   })
   void theQuorumThatLeadsIsRecoveredAndNoStepIsTaken(
@@ -38,7 +46,11 @@ class MigrationRecoveryTest {
     lab.install(from).want(to).run(changes);
     List.of("node1", "node2").forEach(lab::lose);
     PlanContext hosts = lab.cluster.planContext();
-    FakeQueries logs = (host, query) -> new LogState(host.equals("node3") ? logged : null, -1);
+    FakeQueries logs =
+        (host, query) ->
+            query instanceof RecoveryQuery.ZooKeeperData
+                ? LED_BY_A_BROKER
+                : new LogState(host.equals("node3") ? logged : null, -1);
 
     Inventory kept = new PresentStage(hosts).inventory(logs);
 
