@@ -42,7 +42,7 @@ class RecoverAdoptedTest {
     return cluster;
   }
 
-  private static void reinstallAll(DamagedCluster cluster, List<String> withDisks) {
+  static void reinstallAll(DamagedCluster cluster, List<String> withDisks) {
     cluster.kafka.hosts.forEach(host -> host.running.clear());
     for (SimulatedHost host : cluster.kafka.hosts) {
       Map<String, String> kept = new TreeMap<>(host.files);

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.fixture.Damage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,6 +154,23 @@ class RecoverBetweenStagesTest {
     assertThat(cluster.host("node1").files)
         .containsEntry(
             "/var/lib/kafka-controller" + SimulatedCopies.METADATA_LOG, SimulatedCopies.PRESENT);
+  }
+
+  @Test
+  void aMigratedClusterComesBackFromTheDisksOfItsBrokers() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    RecoverAdoptedTest.reinstallAll(cluster, List.of("node1", "node2", "node3"));
+    for (SimulatedHost host : cluster.kafka.hosts) {
+      host.erase(cluster.kafka.voterData());
+      host.files.compute(
+          SimulatedHost.LOGS + "/meta.properties",
+          (path, text) -> text.replace("version=1", "version=0").replace("node.id", "broker.id"));
+    }
+
+    cluster.repair("recover");
+
+    assertThat(cluster.journal()).startsWith("recover: exit 0");
+    cluster.expect(0, "install");
   }
 
   @Test

@@ -32,7 +32,10 @@ public record PresentStage(PlanContext hosts) {
 
   /** Checks whether the members have yet to reach the inventory's stage. */
   public boolean differs() {
-    return changesEncryption() || migrates() || !ZooKeeper.futureMembers(hosts).isEmpty();
+    return changesEncryption()
+        || migrates()
+        || looksUnmigrated()
+        || !ZooKeeper.futureMembers(hosts).isEmpty();
   }
 
   /** Checks whether members were started with another encryption than the inventory's. */
@@ -40,6 +43,15 @@ public record PresentStage(PlanContext hosts) {
     EncryptionStage wanted = SecuritySettings.wanted(hosts.inventory());
     return KafkaListeners.of(hosts).present() != wanted
         || ZooKeeperListeners.of(hosts).present() != wanted;
+  }
+
+  /**
+   * Migrated disks keep ZooKeeper's meta.properties. On new systems without the controllers' data,
+   * only the brokers' copies of the metadata show that the migration has happened.
+   */
+  private boolean looksUnmigrated() {
+    MigrationState state = MigrationState.of(hosts);
+    return state.wanted() == MetadataStage.KRAFT && state.hasZooKeeperBroker();
   }
 
   private boolean migrates() {
