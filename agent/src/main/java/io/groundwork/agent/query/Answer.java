@@ -74,9 +74,18 @@ public sealed interface Answer
    * The partitions that are assigned to some of the brokers.
    *
    * @param registeredBrokers ids of all registered brokers
+   * @param lastLeaders by offline partition, the broker that Kafka 4 elects once no replica is
+   *     eligible
    */
-  record AssignedPartitions(List<Integer> registeredBrokers, List<PartitionReplicas> partitions)
-      implements Answer {}
+  record AssignedPartitions(
+      List<Integer> registeredBrokers,
+      List<PartitionReplicas> partitions,
+      Map<String, Integer> lastLeaders)
+      implements Answer {
+    public AssignedPartitions(List<Integer> registeredBrokers, List<PartitionReplicas> partitions) {
+      this(registeredBrokers, partitions, Map.of());
+    }
+  }
 
   /**
    * The location of Kafka's partitions.

@@ -105,6 +105,7 @@ public final class KafkaMetadataReader {
     List<Integer> registered = List.copyOf(KafkaLayouts.brokers(admin, deadline));
     Map<List<Integer>, List<Integer>> shared = new HashMap<>();
     List<PartitionReplicas> assigned = new ArrayList<>();
+    Map<String, Integer> lastLeaders = new TreeMap<>();
     pages.topics(
         topicNames(),
         topic -> {
@@ -114,10 +115,15 @@ public final class KafkaMetadataReader {
               assigned.add(
                   new PartitionReplicas(
                       topic.name(), each.partition(), replicas, ids(complete(each), shared)));
+              // Despite its name, this list holds only the last leader.
+              if (each.lastKnownElr() != null && each.lastKnownElr().size() == 1) {
+                lastLeaders.put(
+                    topic.name() + "-" + each.partition(), each.lastKnownElr().get(0).id());
+              }
             }
           }
         });
-    return new Answer.AssignedPartitions(registered, assigned);
+    return new Answer.AssignedPartitions(registered, assigned, lastLeaders);
   }
 
   /** Counts the partitions that each broker leads. */

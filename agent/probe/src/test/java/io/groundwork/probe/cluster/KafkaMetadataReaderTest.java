@@ -17,6 +17,9 @@ import io.groundwork.probe.topics.TopicMinimums;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -97,5 +100,20 @@ class KafkaMetadataReaderTest {
         (Answer.AssignedPartitions)
             reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, QUERY_MILLIS));
     assertThat(assigned.partitions()).extracting(PartitionReplicas::topic).containsExactly("a");
+  }
+
+  @Test
+  void theLastLeaderIsNamedBesideAnEligibleReplica() throws Exception {
+    Node eligible = new Node(0, "a", 9092);
+    Node last = new Node(1, "b", 9092);
+    var partition =
+        new TopicPartitionInfo(
+            0, null, List.of(eligible, last), List.of(), List.of(eligible), List.of(last));
+    cluster.topics.put("a", new TopicDescription("a", false, List.of(partition)));
+
+    var assigned = reader().listAssignments(new KafkaQuery.Assignments(SOURCE, ONE, QUERY_MILLIS));
+
+    assertThat(assigned.partitions().get(0).inSync()).containsExactly(0);
+    assertThat(assigned.lastLeaders()).isEqualTo(Map.of("a-0", 1));
   }
 }

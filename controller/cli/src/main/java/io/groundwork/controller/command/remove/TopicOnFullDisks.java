@@ -73,7 +73,7 @@ record TopicOnFullDisks(RunContext context, FullDisks disks, String topic) {
   void free(FullBrokerRestarts restarts) {
     try {
       if (disks.full().size() > 1 || !isServed()) {
-        disks.startOthers();
+        disks.startOthers(Set.of(topic));
       }
       restarts.free(this::policies);
     } catch (UnreadableException e) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RetentionLimit;
@@ -17,7 +19,6 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.engine.RunScenario;
-import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.Kafka4Install;
@@ -47,6 +48,8 @@ class FullDisksTest {
   private final FakeQueries hosts = this::answer;
   private final RecordingRun run = new RecordingRun(cluster, hosts);
   private final List<Resource> applied = new CopyOnWriteArrayList<>();
+
+  private String uncleanTopic = "none";
 
   @BeforeEach
   void fillTheDisks() {
@@ -81,8 +84,11 @@ class FullDisksTest {
       return new Answer.OfflineDirectories(
           Map.of(0, List.of(), 1, List.of(), 2, List.of()), Map.of());
     }
+    if (query instanceof KafkaQuery.TopicValues) {
+      return new ClusterAnswer.TopicValues(Map.of(uncleanTopic, "true"));
+    }
     return query instanceof NodeQuery.Names
-        ? FakeAnswers.listings(Map.of(LOGS, "logs-0"))
+        ? new HostAnswer.Listings(Map.of(LOGS, List.of("logs-0", "orders-0")))
         : kafka.answer(host, query);
   }
 
@@ -251,5 +257,57 @@ class FullDisksTest {
 
     assertThat(questions).singleElement().asString().contains("the restarts interrupt strict.");
     assertThat(scenario.exit()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"the quorum runs", "the quorum is down", "the inventory allows it"})
+  void anUncleanElectionBesideAnAbsentBrokerNeedsALimit(String state) {
+    uncleanTopic = "orders";
+    if (state.equals("the quorum runs")) {
+      startControllers();
+    } else if (state.equals("the inventory allows it")) {
+      cluster.set("/components/kafka/properties", "{unclean.leader.election.enable: true}");
+    }
+
+    assertThat(removeWithoutNode3())
+        .contains("unclean.leader.election.enable is", "--limit node1,node2");
+    assertThat(applied).doesNotContain(new Service.ServiceRestarted("kafka.service", 0));
+
+    removeWithoutNode3("node1", "node2");
+    assertThat(applied).filteredOn(SegmentsDeleted.class::isInstance).hasSize(2);
+    assertThat(kafka.topics).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "logs"})
+  void disksAreFreedBesideAnAbsentBrokerIfNoKeptTopicAllowsUncleanElections(String topic) {
+    uncleanTopic = topic;
+
+    removeWithoutNode3();
+
+    assertThat(applied).filteredOn(SegmentsDeleted.class::isInstance).hasSize(2);
+  }
+
+  @Test
+  void theQuestionNamesATopicThatHasStoredUncleanElections() {
+    uncleanTopic = "orders";
+    startControllers();
+    List<String> questions = new ArrayList<>();
+
+    scenario().run(new RemoveTopicOperation("logs", false, questions::add));
+
+    assertThat(questions).singleElement().asString().contains("is in force for orders");
+  }
+
+  private void startControllers() {
+    cluster.hosts().forEach(host -> cluster.facts(host).listener(9093, "kafka-controller.service"));
+  }
+
+  private String removeWithoutNode3(String... limit) {
+    RunScenario scenario = scenario();
+    scenario.nodes.get("node3").unreachable = "no route";
+    scenario.limit = List.of(limit);
+    scenario.run(new RemoveTopicOperation("logs", false, question -> true));
+    return scenario.events.toString();
   }
 }

@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.fixture.Damage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,7 +211,21 @@ class LostQuorumFilesTest {
         context -> {
           PlanContext hosts = new Preflight(context).connect(Preflight.Access.CHANGE);
           context.sessionPool().allowChanges();
-          FullDisks.of(new StageControl(context), hosts).orElseThrow().startOthers();
+          FullDisks.of(new StageControl(context), hosts).orElseThrow().startOthers(Set.of());
         });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void reinstalledHostsFoundNoClusterWhileTheOneWithDataIsAway(Mode mode) {
+    DamagedCluster cluster = DamagedCluster.installed(mode, 3);
+    List.of("node1", "node2").forEach(host -> cluster.host(host).reinstall());
+    cluster.damage("node3", Damage.MACHINE_DOWN);
+
+    for (String command :
+        List.of("start", "rebuild --host node1", "install", "install --limit node1,node2")) {
+      cluster.expect(4, command);
+      assertThat(cluster.running(cluster.kafka.voterUnit())).as(command).isEmpty();
+    }
   }
 }

@@ -2,13 +2,18 @@ package io.groundwork.controller.command.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.data.DataHold;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.fixture.Damage;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No repair lets a replica lead that lacks messages which another one has. */
 class NewestMessagesTest {
@@ -76,5 +81,77 @@ class NewestMessagesTest {
     }
     cluster.expect(4, "start --limit node1,node2");
     assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBackupWaitsForAPeerThatCannotBeRead(boolean answersAgain) {
+    DamagedCluster cluster = stoppedBesideASilentPeer();
+    SimulatedHost restored = cluster.host("node3");
+    restored.files.put(LOG, cluster.host("node1").files.get(LOG));
+    restored.files.put(new DataHold(Broker.UNIT).paths().get(0), "");
+
+    assertThat(cluster.expect(3, "start --limit node3").problems())
+        .contains("node2 may have newer messages of orders-0", "switch it off");
+    assertThat(cluster.running(Broker.UNIT)).isEmpty();
+
+    if (answersAgain) {
+      cluster.host("node2").answers = query -> cluster.kafka.answer(cluster.host("node2"), query);
+      long newest = cluster.kafka.messages(1);
+      cluster.kafka.isWrittenTo = false;
+      cluster.expect(0, "start --limit node1,node2");
+      assertThat(cluster.expect(3, "rebuild --host node3").problems()).contains("--lose orders");
+      cluster.expect(0, "rebuild --host node3 --lose orders");
+      assertThat(cluster.kafka.messages(2)).isEqualTo(newest);
+    } else {
+      cluster.damage("node2", Damage.MACHINE_DOWN);
+      cluster.expect(4, "start");
+      assertThat(cluster.kafka.inSync()).containsExactly(0, 2);
+    }
+  }
+
+  @Test
+  void untouchedBrokersStartBesideAPeerThatCannotBeRead() {
+    DamagedCluster cluster = stoppedBesideASilentPeer();
+
+    cluster.expect(0, "start");
+
+    assertThat(cluster.kafka.inSync()).hasSize(3);
+  }
+
+  private static DamagedCluster stoppedBesideASilentPeer() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    cluster.kafka.hosts.forEach(host -> host.stop(Broker.UNIT));
+    SimulatedHost silent = cluster.host("node2");
+    silent.answers =
+        query ->
+            query instanceof NodeQuery.ReplicaEnds
+                ? new Answer.Failure("Input/output error", false)
+                : cluster.kafka.answer(silent, query);
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEmptyLastLeaderWaitsForTheEligibleReplica(boolean isLossAccepted) {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    cluster.damage("node1", Damage.SERVICE_STOPPED);
+    cluster.damage("node2", Damage.MACHINE_DOWN);
+    cluster.damage("node3", Damage.DATA_EMPTIED);
+    cluster.kafka.forgetEligible(2);
+    cluster.kafka.lastLeaders = Map.of("orders-0", 2);
+    cluster.expect(4, "start");
+
+    assertThat(cluster.expect(4, "rebuild --host node3").problems())
+        .contains("brokers [1], unless you bring these back first", "--lose orders");
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node1");
+
+    if (isLossAccepted) {
+      cluster.expect(4, "rebuild --host node3 --lose orders");
+      assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node3");
+    } else {
+      cluster.mend("node2", Damage.MACHINE_DOWN);
+      cluster.repair("start");
+    }
   }
 }

@@ -82,6 +82,9 @@ final class SimulatedKafka {
   /** Whether the brokers are the controllers. */
   boolean isCombined;
 
+  /** The last leader of each offline partition, if a test needs it. */
+  Map<String, Integer> lastLeaders = Map.of();
+
   private boolean wasWithoutQuorum;
   private final boolean isKraft;
   private List<Integer> inSync = new ArrayList<>();
@@ -244,6 +247,7 @@ final class SimulatedKafka {
   }
 
   private void lead(int leader) {
+    lastLeaders = Map.of();
     inSync.clear();
     replicas.stream().filter(registered::contains).forEach(inSync::add);
     eligible.removeIf(id -> inSync.size() > 1 || inSync.contains(id));
@@ -345,7 +349,9 @@ final class SimulatedKafka {
       return new Answer.Partitions(registered, controller(), replicas, counter.counts());
     } else if (query instanceof KafkaQuery.Assignments of) {
       return new Answer.AssignedPartitions(
-          registered, replicas.stream().anyMatch(of.on()::contains) ? partitions(true) : List.of());
+          registered,
+          replicas.stream().anyMatch(of.on()::contains) ? partitions(true) : List.of(),
+          lastLeaders);
     } else if (query instanceof NodeQuery.Trial<?>) {
       return DONE;
     }

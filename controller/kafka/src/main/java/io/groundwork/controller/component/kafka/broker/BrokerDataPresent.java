@@ -198,14 +198,12 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
         (!there.unmarked().isEmpty()
                 && (change.lacksData() || !change.added().containsAll(there.unmarked())))
             || (data().isGuardClosed() && !data().incomplete().isEmpty());
-    Set<String> outdated =
-        serves
-            ? Set.of()
-            : new ReplicaComparison(brokers, own(), data()).outdated(state, nodeQueries);
+    ReplicaComparison replicas = new ReplicaComparison(brokers, own(), data());
+    Set<String> outdated = serves ? Set.of() : replicas.outdated(state, nodeQueries);
     Predicate<PartitionReplicas> mayLead =
         p ->
-            p.inSync().contains(broker.id())
-                && (!change.dropped().isEmpty() || !isOnServingBroker(p.inSync(), state));
+            replicas.mayLead(p, state)
+                || (p.inSync().contains(broker.id()) && !change.dropped().isEmpty());
     return new Missing(
         counted.stream()
             .filter(

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.LogDirectoryChange;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
@@ -47,16 +48,25 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
         .map(HostAnswer.ReplicaEnds::byPartition);
   }
 
-  /** Checks whether the broker is in sync, and no broker that serves is. */
+  /**
+   * Checks whether the broker is in sync or has led last, and no broker that serves is in sync.
+   * Kafka 4 elects the last leader, whatever it holds, when all eligible replicas return from a
+   * crash.
+   */
   boolean mayLead(PartitionReplicas partition, AssignedPartitions state) {
-    return partition.inSync().stream().anyMatch(own::contains)
+    Integer last = state.lastLeaders().get(partition.toString());
+    return (partition.inSync().stream().anyMatch(own::contains)
+            || (last != null && own.contains(last)))
         && partition.inSync().stream()
             .noneMatch(id -> !own.contains(id) && state.registeredBrokers().contains(id));
   }
 
   /**
    * Returns the partitions that the broker may lead, although another one has committed messages
-   * that it lacks. Kafka would delete them. A host that is away or cannot be read is not compared.
+   * that it lacks. Kafka would delete them. A host that is away or has a dead disk is not compared.
+   *
+   * @throws UnreadableException also if this broker may have a backup, and another host does not
+   *     say what it has
    */
   Set<String> outdated(AssignedPartitions state, NodeQueries nodeQueries)
       throws UnreadableException {
@@ -69,8 +79,17 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
           && !shared.isEmpty()
           && !other.process().facts().equals(Facts.NONE)
           && other.settings().logDirs().stream().noneMatch(other.process().facts()::isUnreadable)) {
-        read(other.host(), shared, nodeQueries)
-            .orElse(Map.of())
+        var ends = read(other.host(), shared, nodeQueries);
+        if (!ends.isAnswered() && mayHaveBackup(shared, nodeQueries)) {
+          throw new UnreadableException(
+              other.name()
+                  + " may have newer messages of "
+                  + LogDirectoryChange.some(shared)
+                  + ", but its replicas cannot be read: "
+                  + ends.why()
+                  + "; to give them up, unmount its disk or switch it off");
+        }
+        ends.orElse(Map.of())
             .forEach(
                 (name, end) -> others.computeIfAbsent(name, key -> new ArrayList<>()).add(end));
       }
@@ -98,6 +117,13 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
               .collect(Collectors.toSet()));
     }
     return outdated;
+  }
+
+  /** An untouched broker must start beside a failing one, and an absent replica is lost anyway. */
+  private boolean mayHaveBackup(List<PartitionReplicas> partitions, NodeQueries nodeQueries)
+      throws UnreadableException {
+    return data.state() != BrokerData.State.INTACT
+        && partitions.stream().anyMatch(data.query(nodeQueries)::holds);
   }
 
   /** Returns the test whether the broker has a partition, with all that it is known to need. */

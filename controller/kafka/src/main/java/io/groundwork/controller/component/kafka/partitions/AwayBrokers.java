@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 
 /** Says what it costs that a repair goes on without some brokers. */
 public record AwayBrokers(PlanContext planContext, Brokers brokers) {
-  private static final String CHECK = "unclean-election";
-  private static final String RISK =
+  static final String CHECK = "unclean-election";
+  static final String RISK =
       "unless it is brought back first, Kafka may elect an out-of-date replica, and delete the newest messages";
   private static final int SHOWN = 5;
 
@@ -115,7 +115,7 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
     return brokers.reachable().stream().filter(each -> !each.process().isListening()).toList();
   }
 
-  private static String inForceFor(Set<String> topics) {
+  static String inForceFor(Set<String> topics) {
     return UncleanElections.SETTING + " is in force for " + LogDirectoryChange.some(topics);
   }
 
@@ -131,7 +131,7 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
   private boolean mayBeElected(NodeQueries nodeQueries) {
     try {
       return starting().size() == brokers.reachable().size()
-          || !waitingTopics(nodeQueries).isEmpty();
+          || !waitingTopics(starting(), nodeQueries).isEmpty();
     } catch (UnreadableException e) {
       return true; // Without an answer, the risk cannot be ruled out.
     }
@@ -139,22 +139,32 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
 
   /** Returns the topics whose newest messages the start may cost, by the values in force. */
   private Set<String> endangered(NodeQueries nodeQueries) throws UnreadableException {
-    if (!brokers.metadataStore().needsBroker() || brokers.isServing(planContext)) {
-      return elections().inForce(waitingTopics(nodeQueries), nodeQueries);
-    }
-    // Only a running broker would know the in-sync replicas.
+    return elections().inForce(mayWait(starting(), nodeQueries), nodeQueries);
+  }
+
+  /** Returns the topics of starting brokers that may wait for a broker that is away. */
+  Set<String> mayWait(List<Broker> starting, NodeQueries nodeQueries) throws UnreadableException {
+    // In KRaft mode, only a running broker would know the in-sync replicas.
+    return !brokers.metadataStore().needsBroker() || brokers.isServing(planContext)
+        ? waitingTopics(starting, nodeQueries)
+        : topicsOn(starting, nodeQueries);
+  }
+
+  static Set<String> topicsOn(List<Broker> some, NodeQueries nodeQueries)
+      throws UnreadableException {
     Set<String> topics = new TreeSet<>();
-    for (Broker each : starting()) {
+    for (Broker each : some) {
       PartitionDirectories.query(each.host(), nodeQueries).names().stream()
           .filter(LogDirectoryChange::isPartition)
           .forEach(name -> topics.add(name.substring(0, name.lastIndexOf('-'))));
     }
-    return elections().inForce(topics, nodeQueries);
+    return topics;
   }
 
   /** Returns the topics with a starting replica that only a broker that is away has in sync. */
-  private Set<String> waitingTopics(NodeQueries nodeQueries) throws UnreadableException {
-    List<Integer> ids = starting().stream().map(Broker::id).toList();
+  private Set<String> waitingTopics(List<Broker> starting, NodeQueries nodeQueries)
+      throws UnreadableException {
+    List<Integer> ids = starting.stream().map(Broker::id).toList();
     Answer.AssignedPartitions state =
         PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeQueries);
     return state.partitions().stream()

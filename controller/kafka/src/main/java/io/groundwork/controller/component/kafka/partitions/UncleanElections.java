@@ -29,7 +29,7 @@ public record UncleanElections(PlanContext planContext, Brokers brokers) {
   private static final int QUERY_MILLIS = 30_000;
 
   /** Checks whether the inventory allows them for any topic. */
-  public boolean areInInventory() {
+  boolean areInInventory() {
     return Stream.of(
             brokers.all().stream().map(each -> each.settings().properties()),
             Controllers.hosts(planContext.inventory()).stream()
@@ -104,5 +104,11 @@ public record UncleanElections(PlanContext planContext, Brokers brokers) {
   boolean awaitQuorum() {
     return (!brokers.metadataStore().needsBroker() || askedControllers().isPresent())
         && brokers.lacksQuorum(planContext);
+  }
+
+  /** Checks whether a member that can be asked for them runs. */
+  boolean canBeRead() {
+    return !brokers.lacksQuorum(planContext)
+        && (askedControllers().isPresent() || brokers.isServing(planContext));
   }
 }

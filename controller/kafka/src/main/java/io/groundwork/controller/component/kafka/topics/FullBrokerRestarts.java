@@ -16,7 +16,7 @@ import io.groundwork.controller.component.kafka.cluster.BrokerStartupProgress;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaGate;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
-import io.groundwork.controller.component.kafka.partitions.UncleanElections;
+import io.groundwork.controller.component.kafka.partitions.UncleanRestarts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +35,12 @@ import java.util.stream.Collectors;
 public final class FullBrokerRestarts {
   private final FullDisks disks;
   private final ServedPartitions served;
+  private final UncleanRestarts unclean;
 
-  FullBrokerRestarts(FullDisks disks, ServedPartitions served) {
+  FullBrokerRestarts(FullDisks disks, ServedPartitions served, UncleanRestarts unclean) {
     this.disks = disks;
     this.served = served;
+    this.unclean = unclean;
   }
 
   /** Says what they cost, for the question. */
@@ -48,9 +50,7 @@ public final class FullBrokerRestarts {
         + " will restart"
         + served.warning().map(each -> "; " + each.seen()).orElse("")
         + "."
-        + (new UncleanElections(disks.hosts(), disks.brokers()).areInInventory()
-            ? " Unclean leader election is on, so a broker that starts before the others can cost any topic its newest messages."
-            : "");
+        + unclean.cost().map(" "::concat).orElse("");
   }
 
   /** Starts the brokers that lack replicas on what {@link FullDisks#startOthers} has released. */

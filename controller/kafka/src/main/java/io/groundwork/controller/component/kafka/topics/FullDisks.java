@@ -16,6 +16,8 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.controller.VoterLogs;
+import io.groundwork.controller.component.kafka.partitions.UncleanElections;
+import io.groundwork.controller.component.kafka.partitions.UncleanRestarts;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.report.Format;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +81,8 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   public FullBrokerRestarts restarts(
       Function<FullBroker, Map<String, RetentionPolicy>> policies, Set<String> deletedTopics)
       throws UnreadableException {
+    UncleanRestarts unclean = unclean(deletedTopics);
+    unclean.review();
     Set<Integer> returning = new HashSet<>();
     for (FullBroker each : full) {
       if (!each.expiredBytes(policies.apply(each), run.nodeQueries()).isEmpty()) {
@@ -86,7 +91,17 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
     }
     ServedPartitions served = ServedPartitions.read(this, returning, deletedTopics);
     served.warning().ifPresent(run::report);
-    return new FullBrokerRestarts(this, served);
+    return new FullBrokerRestarts(this, served, unclean);
+  }
+
+  private UncleanRestarts unclean(Set<String> deletedTopics) {
+    List<Broker> starting =
+        startable(run, hosts, brokers)
+            .filter(
+                each ->
+                    !each.process().isListening() || !FullBroker.of(each).directories().isEmpty())
+            .toList();
+    return new UncleanRestarts(run, new UncleanElections(hosts, brokers), starting, deletedTopics);
   }
 
   /**
@@ -148,7 +163,7 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   }
 
   /** Uses a part of the reserve, and starts the stopped members that the full brokers may need. */
-  public void startOthers() {
+  public void startOthers(Set<String> deletedTopics) {
     apply(releases());
     Map<String, List<Resource>> starts = new TreeMap<>();
     for (String quorum : List.of(ZooKeeper.NAME, Controllers.NAME)) {
@@ -174,14 +189,14 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
                         .add(new Service.ServiceRestarted(unit, 0)));
       }
     }
-    startable(run, hosts, brokers)
-        .filter(each -> FullBroker.of(each).directories().isEmpty())
-        .forEach(
-            each ->
-                starts
-                    .computeIfAbsent(each.name(), name -> new ArrayList<>())
-                    .add(new Service.ServiceRestarted(Broker.UNIT, 0)));
     apply(starts);
+    unclean(deletedTopics).reviewAfterQuorum();
+    apply(
+        startable(run, hosts, brokers)
+            .filter(each -> FullBroker.of(each).directories().isEmpty())
+            .collect(
+                Collectors.toMap(
+                    Broker::name, each -> List.of(new Service.ServiceRestarted(Broker.UNIT, 0)))));
   }
 
   private boolean hasItsLogs(Host host, String unit) {

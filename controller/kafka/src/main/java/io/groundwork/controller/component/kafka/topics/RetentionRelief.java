@@ -151,7 +151,7 @@ public record RetentionRelief(FullDisks disks) {
     Brokers brokers = disks.brokers();
     if (!areServed || disks.full().size() > 1) {
       // The quorum may have stopped on the same disks.
-      disks.startOthers();
+      disks.startOthers(Set.of());
     }
     if (!areServed) {
       restarts.startOnReserve();
