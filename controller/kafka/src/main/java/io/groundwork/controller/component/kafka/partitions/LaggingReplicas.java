@@ -47,6 +47,7 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
   private static final String REFUSED = "Error for partition ";
   private static final String NOT_APPENDED = "while processing data for partition ";
   private static final String NOT_FETCHED = "Error in response for fetch request";
+  private static final String ISR_PENDING = "rejected the request with OPERATION_NOT_ATTEMPTED";
 
   /** A replica that is not in sync, although its broker and the leader run. */
   record Lag(PartitionLayout partition, Broker follower, Broker leader) {
@@ -63,6 +64,10 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
   public List<StallCause> causes(Predicate<Integer> ignored) {
     List<Lag> lags = lags().stream().filter(lag -> !ignored.test(lag.follower().id())).toList();
     List<StallCause> causes = new ArrayList<>(logged(lags));
+    lags.stream()
+        .map(lag -> lag.leader().name())
+        .distinct()
+        .forEach(leader -> stuckLeader(leader).ifPresent(causes::add));
     causes.addAll(new ReplicationThrottles(brokers, nodeQueries).causes(lags));
     lags.stream().findFirst().map(LaggingReplicas::unexplained).ifPresent(causes::add);
     return causes;
@@ -117,8 +122,37 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
     return List.copyOf(causes.values());
   }
 
+  /**
+   * A broker of Kafka 3 replaces its connection when the kind of controller changes. It then waits
+   * for ever for an ISR change that was in flight, and sends no other until it restarts.
+   */
+  private Optional<StallCause> stuckLeader(String host) {
+    List<Entry> recent =
+        log(host, List.of(ISR_PENDING)).stream()
+            .filter(entry -> entry.ageSeconds() <= RECENT_SECONDS)
+            .toList();
+    if (recent.size() < REPEATS) {
+      return Optional.empty();
+    }
+    String seen =
+        host
+            + " adds no follower to its ISRs, because an earlier change has got no answer from the controller";
+    String next =
+        "Kafka can lose that answer in a migration. If a controller is active, run 'systemctl restart kafka' on "
+            + host
+            + "; partitions that lack a replica may reject messages meanwhile.";
+    return Optional.of(
+        new StallCause(
+            Effect.DELAYS,
+            new Reason(host, "", "isr-change-stuck", seen, next, recent.get(0).message()),
+            null));
+  }
+
   private List<Entry> log(String host) {
-    List<String> texts = List.of(INVALID, REFUSED, NOT_APPENDED, NOT_FETCHED);
+    return log(host, List.of(INVALID, REFUSED, NOT_APPENDED, NOT_FETCHED));
+  }
+
+  private List<Entry> log(String host, List<String> texts) {
     var query =
         new ServiceQuery.Log(LogFile.pathOf(Broker.NAME), texts, LOG_MEGABYTES, QUERY_MILLIS);
     return nodeQueries.ask(host, query).mapOrElse(LogEntries::all, List.of());

@@ -32,6 +32,7 @@ class LaggingReplicasTest {
   private static final String CORRUPT = "org.apache.kafka.common.errors.CorruptRecordException: x";
 
   private final List<Entry> log = new ArrayList<>();
+  private List<Entry> leaderLog = List.of();
   private DamagedFiles files = DamagedFiles.NONE;
   private List<Integer> inSync = List.of(0, 2);
   private Map<Integer, List<Setting>> settings = Map.of();
@@ -53,7 +54,7 @@ class LaggingReplicasTest {
                     new PartitionLayout(
                         "orders", 2, 0, all, inSync, List.of(), List.of(), List.of())));
           } else if (query instanceof ServiceQuery.Log) {
-            return new LogEntries(host.equals("node2") ? log : List.of());
+            return new LogEntries(host.equals("node2") ? log : leaderLog);
           } else if (query instanceof DamagedFiles.Query search) {
             return host.equals("node2") && "orders-2".equals(search.partition())
                 ? files
@@ -153,5 +154,22 @@ class LaggingReplicasTest {
         .contains(
             "node1 has leader.replication.throttled.rate=10",
             "--entity-default --delete-config leader.replication.throttled.rate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 1, node1, isr-change-stuck",
+    "1, 1, node2, replica-behind",
+    "3, 300, node2, replica-behind"
+  })
+  void aLeaderThatKeepsFailingToSendIsrChangesIsNamed(
+      int times, int age, String host, String cause) {
+    leaderLog =
+        Collections.nCopies(
+            times, new Entry(age, "rejected the request with OPERATION_NOT_ATTEMPTED", ""));
+
+    var reason = causes().get(0).reason();
+
+    assertThat(List.of(reason.host(), reason.cause())).containsExactly(host, cause);
   }
 }
