@@ -135,7 +135,7 @@ class ImportRulesTest {
     // They write or delete the records, or name their paths in messages.
     "RecordKind[.][A-Z_]+[.]path, ClusterRecords CopyCleanup CredentialRecord RetiredKeys",
     "(Reboot|Reinstall)Query.RECORD|FormerMember.RECORDS, CopyCleanup MachineGate RebootHost RebootOperation RebootRecord",
-    "RecoveryFiles.DIRECTORY, RecoveryMarks KafkaComponent",
+    "RecoveryFiles.DIRECTORY, RecoveryMarks",
     "KafkaAcceptances.path|UsedAcceptances.REQUEST, UsedAcceptances BrokerRequirements",
     // HostData alone reads what the guards of data have recorded.
     "RecordOfData|new (DataHold|FormerDirectories), HostData HostRequirements QuorumPhases",

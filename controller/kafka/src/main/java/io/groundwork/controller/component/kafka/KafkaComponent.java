@@ -4,9 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.query.PortResults;
-import io.groundwork.agent.recovery.RecoveryFiles;
 import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.CombinedStages;
@@ -151,9 +149,7 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
 
   @Override
   public List<FactRequest<?>> requestsOnEveryHost() {
-    List<FactRequest<?>> requests = new ArrayList<>(FormerEnsemble.requests());
-    requests.add(new PathState(RecoveryFiles.DIRECTORY));
-    return requests;
+    return FormerEnsemble.requests();
   }
 
   @Override
