@@ -39,7 +39,7 @@ final class ConnectHandlers {
     table.on(MirrorQuery.ReadConfigs.class, ConfigReader::read);
     table.on(MirrorQuery.Compare.class, (q, time) -> new MirrorQueries(time).compare(q));
     table.on(MirrorQuery.ReadBacklog.class, (q, time) -> new MirrorQueries(time).backlog(q));
-    table.on(MirrorQuery.ReadAcls.class, (q, time) -> new MirrorQueries(time).rights(q));
+    table.on(MirrorQuery.ReadAcls.class, (q, time) -> new MirrorQueries(time).acls(q));
     table.on(MirrorQuery.WatchClients.class, (q, time) -> new MirrorQueries(time).clients(q));
     table.on(MirrorQuery.Translate.class, (q, time) -> new MirrorQueries(time).translate(q));
     table.on(

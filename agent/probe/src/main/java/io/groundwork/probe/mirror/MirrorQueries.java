@@ -192,7 +192,7 @@ public record MirrorQueries(QueryDeadline deadline) {
             progress.backlog(source, source.bounds(source.topics(selection::hasTopic).values())));
   }
 
-  public MirrorAnswer.Acls rights(MirrorQuery.ReadAcls query)
+  public MirrorAnswer.Acls acls(MirrorQuery.ReadAcls query)
       throws UnansweredException, InterruptedException {
     return in(
         query.source(),

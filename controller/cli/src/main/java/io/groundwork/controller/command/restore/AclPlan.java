@@ -68,7 +68,7 @@ record AclPlan(
     return new AclPlan(
         saved,
         present,
-        ClusterAccounts.rights(inventory),
+        ClusterAccounts.acls(inventory),
         InstalledCluster.of(hosts).isInventoryCurrent(),
         removesOthers);
   }

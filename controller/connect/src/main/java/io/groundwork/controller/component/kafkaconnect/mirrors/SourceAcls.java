@@ -38,7 +38,7 @@ final class SourceAcls {
       needed.add(new KafkaAcl(name, "DESCRIBE_CONFIGS", TOPIC, topic));
     }
     selection.groups().all().forEach(group -> needed.add(new KafkaAcl(name, "READ", GROUP, group)));
-    List<KafkaAcl> granted = ClusterAccounts.rights(name, user);
+    List<KafkaAcl> granted = ClusterAccounts.acls(name, user);
     return needed.stream().filter(acl -> !isGranted(acl, granted)).map(SourceAcls::words).toList();
   }
 
@@ -47,7 +47,7 @@ final class SourceAcls {
     return new TreeMap<>(users(source))
         .entrySet().stream()
             .filter(user -> !user.getKey().equals(reader))
-            .flatMap(user -> ClusterAccounts.rights(user.getKey(), user.getValue()).stream())
+            .flatMap(user -> ClusterAccounts.acls(user.getKey(), user.getValue()).stream())
             .toList();
   }
 
@@ -72,7 +72,7 @@ final class SourceAcls {
           if (user == null) {
             missing.add("user " + name);
           } else {
-            List<KafkaAcl> granted = ClusterAccounts.rights(name, user);
+            List<KafkaAcl> granted = ClusterAccounts.acls(name, user);
             needed.stream()
                 .filter(acl -> !isGranted(acl, granted))
                 .forEach(acl -> missing.add(acl.text()));

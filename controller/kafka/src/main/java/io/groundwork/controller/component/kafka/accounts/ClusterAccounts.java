@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The users and rights of a cluster, as its inventory lists them. */
+/** The users and ACLs of a cluster, as its inventory lists them. */
 public final class ClusterAccounts {
   private static final String ALL = "ALL";
   private static final String ANY = "*";
@@ -53,7 +53,7 @@ public final class ClusterAccounts {
     return brokers.brokerOn(brokers.queryHost()).host();
   }
 
-  /** Returns the phase that creates users and grants rights in the running cluster. */
+  /** Returns the phase that creates users and grants ACLs in the running cluster. */
   public Phase phase() {
     KafkaAccounts accounts = resource();
     Set<String> listed = new TreeSet<>(accounts.rights());
@@ -100,7 +100,7 @@ public final class ClusterAccounts {
   KafkaAccounts resource() {
     Map<String, String> passwords = new TreeMap<>();
     Map<String, String> subjects = new TreeMap<>();
-    List<KafkaAcl> rights = new ArrayList<>();
+    List<KafkaAcl> acls = new ArrayList<>();
     ServiceAccounts.with(settings.users(), inventory)
         .forEach(
             (name, user) -> {
@@ -109,14 +109,14 @@ public final class ClusterAccounts {
               } else {
                 subjects.put(user.principal(name), subjectDigest(name, user));
               }
-              rights.addAll(rights(user.principal(name), user));
+              acls.addAll(acls(user.principal(name), user));
             });
     return new KafkaAccounts(
         Broker.UNIT,
         brokers.servers(),
         logins(host()),
         passwords,
-        rights.stream().map(KafkaAcl::text).toList(),
+        acls.stream().map(KafkaAcl::text).toList(),
         settings.otherUsers() == Others.REMOVE,
         subjects,
         libraries());
@@ -143,9 +143,9 @@ public final class ClusterAccounts {
         + IpAddresses.endpoint(host.address(), KafkaListeners.settings(host).scramPort());
   }
 
-  /** Returns the rights that the inventory gives all users and services, by their principals. */
-  public static Map<String, List<KafkaAcl>> rights(Inventory inventory) {
-    Map<String, List<KafkaAcl>> rights = new TreeMap<>();
+  /** Returns the ACLs that the inventory gives all users and services, by their principals. */
+  public static Map<String, List<KafkaAcl>> acls(Inventory inventory) {
+    Map<String, List<KafkaAcl>> acls = new TreeMap<>();
     inventory.with(SecuritySettings.NAME).stream()
         .limit(1)
         .map(host -> host.settings(SecuritySettings.NAME, SecuritySettings.class).users())
@@ -153,30 +153,30 @@ public final class ClusterAccounts {
         .forEach(
             user -> {
               String principal = user.getValue().principal(user.getKey());
-              rights.put(principal, rights(principal, user.getValue()));
+              acls.put(principal, acls(principal, user.getValue()));
             });
-    return rights;
+    return acls;
   }
 
-  /** Returns the rights that the inventory gives a user. */
-  public static List<KafkaAcl> rights(String name, UserSettings user) {
-    List<KafkaAcl> rights = new ArrayList<>();
+  /** Returns the ACLs that the inventory gives a user. */
+  public static List<KafkaAcl> acls(String name, UserSettings user) {
+    List<KafkaAcl> acls = new ArrayList<>();
     if (user.administrator()) {
       for (String type : List.of("TOPIC", "GROUP", "TRANSACTIONAL_ID", "DELEGATION_TOKEN")) {
-        rights.add(new KafkaAcl(name, ALL, type, ANY));
+        acls.add(new KafkaAcl(name, ALL, type, ANY));
       }
-      rights.add(new KafkaAcl(name, ALL, "CLUSTER", "kafka-cluster"));
-      return rights;
+      acls.add(new KafkaAcl(name, ALL, "CLUSTER", "kafka-cluster"));
+      return acls;
     }
     user.topics()
         .forEach(
             (topic, operations) ->
                 operations.forEach(
-                    each -> rights.add(new KafkaAcl(name, each.name(), "TOPIC", topic))));
-    user.groups().forEach(group -> rights.add(new KafkaAcl(name, "READ", "GROUP", group)));
+                    each -> acls.add(new KafkaAcl(name, each.name(), "TOPIC", topic))));
+    user.groups().forEach(group -> acls.add(new KafkaAcl(name, "READ", "GROUP", group)));
     for (String id : user.transactions()) {
-      rights.add(new KafkaAcl(name, "WRITE", "TRANSACTIONAL_ID", id));
+      acls.add(new KafkaAcl(name, "WRITE", "TRANSACTIONAL_ID", id));
     }
-    return rights;
+    return acls;
   }
 }
