@@ -115,25 +115,32 @@ class RebuildIT {
   }
 
   @Test
-  void aRebuildIsRefusedWhileAnotherMemberIsDown() throws Exception {
+  void aRebuildIsRefusedWhileAStoppedBrokerHasTheNewestMessages() throws Exception {
+    KafkaTools.of(lab).run("kafka-topics.sh", "--create --topic pair --replica-assignment 0:1");
+    // After a clean stop, node1 has the only in-sync replica at once.
+    lab.asRoot("node2", "systemctl stop kafka");
     lab.script("reimage", "node2").expectExit(0);
     List<String> known = knownHosts();
     lab.asRoot("node1", "systemctl stop kafka");
     try {
       CommandOutput refused = rebuilds.rebuildWithNewKey("node2").expectExit(3);
       assertThat(failures(refused)).anyMatch(f -> f.contains("cannot do without this host"));
+      assertThat(refused.out())
+          .contains("may have the newest messages of pair-0", "start --only kafka --limit node1");
       assertThat(knownHosts()).isEqualTo(known);
       assertThat(lab.asRoot("node2", "ls /opt")).isEmpty();
     } finally {
       lab.asRoot("node1", "systemctl start kafka");
     }
+    lab.awaitPort(lab.brokers().get(0));
     CommandOutput back = rebuilds.rebuildWithNewKey("node2");
     for (int i = 0; i < MAX_ATTEMPTS && back.exit() == 3; i++) {
-      // The returning broker's replicas are out of sync for a while. Each attempt waits up to 20 s.
+      // The returning broker may not be registered yet. Each attempt waits up to 20 s.
       back = rebuilds.rebuildWithNewKey("node2");
     }
     back.expectExit(0);
     rebuilds.verify();
+    KafkaTools.of(lab).run("kafka-topics.sh", "--delete --topic pair");
   }
 
   @Test
