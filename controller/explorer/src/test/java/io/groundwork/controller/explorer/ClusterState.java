@@ -40,7 +40,8 @@ record ClusterState(Set<String> lines) {
               + "|/(log4j.properties|log4j2.yaml|metrics.yaml|logback.xml) ");
 
   private static final Pattern ROLE =
-      Pattern.compile("(node\\d) .*?[ /](kafka-controller|kafka-connect|kafka|zookeeper)[ /.].*");
+      Pattern.compile(
+          "(node\\d) .*?[ /](?:zz-groundwork-)?(kafka-controller|kafka-connect|kafka|zookeeper)(?:-variables)?[ /.].*");
 
   ClusterState and(ClusterState other) {
     return new ClusterState(

@@ -97,6 +97,8 @@ class ExpectedValuesTest {
                 "node1 process kafka = b",
                 "kafka topic extra retention.ms = 7",
                 "node1 file /etc/zookeeper/zoo.cfg = 644",
+                "node1 file /etc/profile.d/zz-groundwork-zookeeper.sh = 644",
+                "node1 file /etc/profile.d/zz-groundwork-zookeeper-variables.sh = 644",
                 "node1 unit zookeeper = disabled",
                 "node4 file /etc/hosts = 644",
                 "kafka acl User:shop = delete"));

@@ -87,6 +87,12 @@ final class LabCluster implements ExploredCluster {
                   || inventory.mirroredTopics().contains(topic)
                   || inventory.has("kafka-connect/mirrors/east/names"));
     }
+    if (step.runs("failover east --gone")) {
+      // A mirror knows no group from its source's last seconds. The check afterwards judges the
+      // rest.
+      awaitNone(() -> skippingReaders(inventory.mirroredTopics()))
+          .forEach(reader -> System.out.println("    before the fail-over, " + reader));
+    }
     RunResult result;
     try (Traffic own = traffic(connections, inventory, ledger, List.of("orders"));
         Traffic mirrored = traffic(source, World.source(), sourceLedger, sourceTopics)) {
@@ -199,10 +205,14 @@ final class LabCluster implements ExploredCluster {
     checkData();
     requireCopies(topics);
     Violation.requireNone(
-        Check.DATA,
-        "consumers cannot continue in the standby",
-        Ledger.skippingReaders(
-            read(source, sourceLedger), read(connections, sourceLedger), topics));
+        Check.DATA, "consumers cannot continue in the standby", skippingReaders(topics));
+  }
+
+  private List<String> skippingReaders(List<String> topics) {
+    // A source that was lost may still be starting.
+    lab.awaitPort(new Placeholders(lab).fill("<node5>:9092"));
+    return Ledger.skippingReaders(
+        read(source, sourceLedger), read(connections, sourceLedger), topics);
   }
 
   private void requireCopies(List<String> topics) {
@@ -228,12 +238,17 @@ final class LabCluster implements ExploredCluster {
   }
 
   private static void requireSoonNone(String what, Supplier<List<String>> search) {
+    Violation.requireNone(Check.DATA, what, awaitNone(search));
+  }
+
+  /** Returns what the search still finds when the time to catch up is over. */
+  private static List<String> awaitNone(Supplier<List<String>> search) {
     Instant deadline = Instant.now().plus(CATCH_UP);
     List<String> found = search.get();
     while (!found.isEmpty() && Instant.now().isBefore(deadline)) {
       LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
       found = search.get();
     }
-    Violation.requireNone(Check.DATA, what, found);
+    return found;
   }
 }
