@@ -262,7 +262,8 @@ final class ReviewScenario {
           new EtcdRestoreOperation(
               restoreOptions(consent),
               new BackupFile(Path.of("backup"), new Secret("")),
-              new GivenHostKeys(Map.of(), trustedKeys()));
+              new GivenHostKeys(Map.of(), trustedKeys()),
+              Set.of());
       case RESET ->
           new ResetOperation(!dryRun, deletesData ? "test" : null, true, consent).losing(lost);
       case HAND_BACK -> new ResetOperation(!dryRun, null, true, consent);

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.baseline.Baseline;
 import io.groundwork.controller.component.hosts.HostsComponent;
 import io.groundwork.controller.component.kubeadm.cluster.EtcdRestore;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.OmittedControlPlanes;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -49,8 +50,11 @@ import java.util.stream.Collectors;
 /**
  * Takes a Kubernetes cluster back to the etcd of a backup. It needs no API server, and also brings
  * back control planes that have a new system. {@link EtcdRestore} defines the steps.
+ *
+ * @param gone the control planes that the inventory lacks, and that never return with their data
  */
-public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, GivenHostKeys hostKeys)
+public record EtcdRestoreOperation(
+    RestoreOptions options, BackupFile file, GivenHostKeys hostKeys, Set<String> gone)
     implements Operation {
   private static final int READ_MILLIS = 60_000;
   private static final DateTimeFormatter TIME =
@@ -58,6 +62,14 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
 
   @Override
   public void run(RunContext context) {
+    for (Host host : KubeNode.controlPlanes(context.runInputs().inventory())) {
+      if (gone.contains(host.name())) {
+        throw new InvalidInputException(
+            "--gone " + host.name(),
+            "the inventory still has this control plane",
+            "Delete it from the inventory, or leave it out of --gone.");
+      }
+    }
     if (!hostKeys.accept(context, options)) {
       return;
     }
@@ -69,8 +81,9 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
         new EtcdRestore(hosts, etcd.controlPlanes(), presentFiles(context, hosts));
     restore
         .refusal(options.backup().cluster())
+        .or(() -> new OmittedControlPlanes(restore).refusal(gone, context.sessionPool()))
         .ifPresent(each -> context.refuse(each.failure(null)));
-    List<GoneDirectory> gone = goneData(context, hosts);
+    List<GoneDirectory> lostData = goneData(context, hosts);
     Set<String> rebuilt =
         restore.rebuilt().stream().map(KubeNode::name).collect(Collectors.toSet());
     PlanContext withArchives =
@@ -88,7 +101,7 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
       new PresentEtcd(context, file).save(hosts, aside);
       KubeNode.all(hosts).forEach(node -> context.hostOutcomes().markChanged(node.name()));
       install(context, withArchives, rebuilt, EtcdRestore::beforeKubeadm);
-      replace(context, restore, etcd, aside, gone);
+      replace(context, restore, etcd, aside, lostData);
       if (!rebuilt.isEmpty()) {
         install(
             context,
@@ -250,7 +263,7 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
       EtcdRestore restore,
       Backup.Etcd etcd,
       String aside,
-      List<GoneDirectory> gone) {
+      List<GoneDirectory> lostData) {
     GateRunner runner = new GateRunner(context);
     long bump = restore.revisionBump(Instant.now());
     var unused =
@@ -265,7 +278,7 @@ public record EtcdRestoreOperation(RestoreOptions options, BackupFile file, Give
         KubeNode.NAME,
         "the control planes stop now. If this run does not finish, run the same command again");
     runner.run(restore.replaceSteps(aside));
-    for (GoneDirectory each : gone) {
+    for (GoneDirectory each : lostData) {
       // The guard of the kubelet would not take a new disk for the recorded one.
       Resource record = new RecordedData(List.of(each.declared()), List.of(), List.of(each.path()));
       new StageRunner(context)

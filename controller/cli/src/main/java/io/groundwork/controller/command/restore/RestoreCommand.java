@@ -14,6 +14,8 @@ import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.ssh.SshHostKeys;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +85,14 @@ public final class RestoreCommand implements Callable<Integer> {
   private Map<String, String> fingerprints = new LinkedHashMap<>();
 
   @Option(
+      names = "--gone",
+      paramLabel = "HOST",
+      split = ",",
+      description =
+          "With --etcd: control planes that the inventory lacks, and that will never start with their disks again.")
+  private Set<String> gone = new TreeSet<>();
+
+  @Option(
       names = "--dry-run",
       description = "Show the plan and change nothing. Exit code 2 if something would change.")
   private boolean dryRun;
@@ -118,6 +128,9 @@ public final class RestoreCommand implements Callable<Integer> {
           "--host-key goes only with --etcd",
           "Bring other machines back with 'groundwork rebuild'.");
     }
+    if (!gone.isEmpty() && !etcd) {
+      return execution.refuse("--gone goes only with --etcd", "Remove this option.");
+    }
     try {
       BackupFile file = new BackupFile(BackupFile.existing(name), Passphrase.read());
       Backup backup = file.read();
@@ -135,7 +148,8 @@ public final class RestoreCommand implements Callable<Integer> {
       return new GroupRestore(given, group);
     }
     return etcd
-        ? new EtcdRestoreOperation(given, file, new GivenHostKeys(fingerprints, new SshHostKeys()))
+        ? new EtcdRestoreOperation(
+            given, file, new GivenHostKeys(fingerprints, new SshHostKeys()), gone)
         : new DefinitionRestore(given);
   }
 

@@ -1,7 +1,9 @@
 package io.groundwork.controller.command.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EtcdAnswer;
 import io.groundwork.agent.query.EtcdAnswer.NodeFile;
@@ -14,6 +16,8 @@ import io.groundwork.controller.command.backup.Backup;
 import io.groundwork.controller.command.backup.BackupFile;
 import io.groundwork.controller.command.rebuild.FakeHostKeys;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.shared.installed.InstalledHost;
+import io.groundwork.controller.component.shared.installed.InstalledHosts;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -29,6 +33,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,8 @@ class EtcdRestoreOperationTest {
   private final List<List<String>> options = new ArrayList<>();
   private String failing = "RestartKubelet cp2";
   private boolean dryRun;
+  private Set<String> gone = Set.of();
+  private String runningEtcd = "";
 
   EtcdRestoreOperationTest() {
     cluster
@@ -63,7 +70,8 @@ class EtcdRestoreOperationTest {
   }
 
   private static NodeFiles files(String host, String authority, String version) {
-    String address = host.equals("cp1") ? "10.77.0.11" : "10.77.0.13";
+    String address =
+        Map.of("cp1", "10.77.0.11", "cp2", "10.77.0.13", "cp3", "10.77.0.14").get(host);
     return new NodeFiles(
         List.of(
             file(CA, authority),
@@ -84,6 +92,11 @@ class EtcdRestoreOperationTest {
   private Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof EtcdQuery.ReadFiles) {
       return present.get(host);
+    }
+    if (query instanceof NodeQuery.Connect to) {
+      return to.host().equals(runningEtcd)
+          ? new Answer.Text("open")
+          : new Answer.Failure("No route to host", false, SystemError.NO_ROUTE);
     }
     if (!(query instanceof EtcdQuery) || query instanceof EtcdQuery.SaveSnapshot) {
       return new Answer.Failure("the API server does not answer", true);
@@ -111,7 +124,8 @@ class EtcdRestoreOperationTest {
         new EtcdRestoreOperation(
             new RestoreOptions(backup, dryRun, UserConsent.GIVEN),
             file,
-            new GivenHostKeys(Map.of(), new FakeHostKeys())));
+            new GivenHostKeys(Map.of(), new FakeHostKeys()),
+            gone));
     return scenario.exit();
   }
 
@@ -196,5 +210,57 @@ class EtcdRestoreOperationTest {
     present.put("cp2", new NodeFiles(List.of()));
     saved.put("cp2", saved.get("cp1"));
     assertRefused(3, "an address that it does not have");
+  }
+
+  private void recordUnlisted(String name, String node) {
+    var host =
+        new InstalledHost(
+            name, "10.77.0.14", List.of("kubeadm"), Map.of("kubeadm.node", List.of(node)));
+    scenario
+        .nodes
+        .get("cp1")
+        .facts
+        .file(InstalledHosts.REQUEST, new InstalledHosts(1, List.of(host)).file().content());
+  }
+
+  @Test
+  void aSilentControlPlaneThatTheInventoryLacksMustBeNamedAsGone() {
+    recordUnlisted("cp3", "control-plane");
+    assertRefused(3, "add --gone cp3");
+
+    gone = Set.of("cp3");
+    restore();
+
+    assertThat(changes).contains("ReplaceData cp1", "ReplaceData cp2");
+  }
+
+  @Test
+  void aSilentWorkerThatTheInventoryLacksStopsNothing() {
+    recordUnlisted("w2", "worker");
+
+    restore();
+
+    assertThat(changes).contains("ReplaceData cp1", "ReplaceData cp2");
+  }
+
+  @Test
+  void aControlPlaneThatOnlyTheBackupKnowsMustBeNamedAndSwitchedOff() {
+    saved.put("cp3", files("cp3", "ours", "1.34.3"));
+    runningEtcd = "10.77.0.14";
+    assertRefused(3, "add --gone cp3");
+    gone = Set.of("cp3");
+    assertRefused(3, "cp3 is not gone");
+
+    runningEtcd = "";
+    restore();
+
+    assertThat(changes).contains("ReplaceData cp1", "ReplaceData cp2");
+  }
+
+  @Test
+  void aListedControlPlaneCannotBeNamedAsGone() {
+    gone = Set.of("cp2");
+
+    assertThatThrownBy(this::restore).hasMessageContaining("Delete it from the inventory");
   }
 }

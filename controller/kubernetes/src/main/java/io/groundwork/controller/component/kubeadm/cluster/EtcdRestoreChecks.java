@@ -42,7 +42,9 @@ record EtcdRestoreChecks(EtcdRestore restore) {
       if (own == null) {
         return refuse(
             "the backup lacks the files of " + node.name() + ", which has none of its own",
-            "Leave it out of the inventory, and switch it off. Run the command again, then put it back and run install.");
+            "Leave it out of the inventory, and switch it off. Run the command again with --gone "
+                + node.name()
+                + ", then put it back and run install.");
       }
       if (node.facts().addresses().stream()
           .noneMatch(
@@ -83,7 +85,7 @@ record EtcdRestoreChecks(EtcdRestore restore) {
                     + versions.get(0)
                     + ", restore, and upgrade afterwards."
                 : canRead(version)
-                    ? "Leave the new systems out of the inventory, and switch them off. Run the command again, then put them back and run install."
+                    ? "Leave the new systems out of the inventory, and switch them off. Run the command again with their names in --gone, then put them back and run install."
                     : "Use a backup of this minor version or of the one before. Or give all nodes a new system, and restore with the inventory from the backup.");
       }
     }
@@ -128,7 +130,7 @@ record EtcdRestoreChecks(EtcdRestore restore) {
                     + installed));
   }
 
-  private static Optional<Refusal> refuse(String why, String next) {
+  static Optional<Refusal> refuse(String why, String next) {
     return Optional.of(new Refusal(EtcdRestore.REFUSED, why, "Nothing was changed. " + next));
   }
 
