@@ -154,7 +154,7 @@ record EmptyBrokers(RunContext context, RecoverOptions options) {
     Set<String> topics = endangered(elected, next);
     if (!topics.isEmpty()) {
       context.stopAtError(
-          List.of(loss(next, topics, "its broker counts as in sync without the data of ")));
+          List.of(loss(next, topics, "its broker can be elected without the data of ")));
     }
     return next;
   }

@@ -162,4 +162,19 @@ class RecoverAdoptedTest {
         .contains("voters [1, 2], which the inventory lacks");
     assertThat(cluster.running(Broker.UNIT)).isEmpty();
   }
+
+  @Test
+  void anEmptyLastKnownLeaderStartsOnlyAfterAnotherReplicaLeads() {
+    DamagedCluster cluster = adopted(true);
+    cluster.damage("node1", Damage.SERVICE_STOPPED);
+    cluster.damage("node2", Damage.DATA_EMPTIED);
+    cluster.damage("node3", Damage.DATA_EMPTIED);
+    cluster.kafka.lastLeaders = Map.of("orders-0", 1);
+
+    assertThat(cluster.expect(3, "recover").problems()).contains("node3", "--lose orders");
+    assertThat(cluster.host("node2").files).containsKey(CONTROLLER_ONLY);
+
+    cluster.expect(0, "recover --lose orders");
+    assertThat(cluster.kafka.inSync()).hasSize(3);
+  }
 }

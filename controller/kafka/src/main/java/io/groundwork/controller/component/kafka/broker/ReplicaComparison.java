@@ -53,7 +53,7 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
    * Kafka 4 elects the last leader, whatever it holds, when all eligible replicas return from a
    * crash.
    */
-  boolean mayLead(PartitionReplicas partition, AssignedPartitions state) {
+  public boolean mayLead(PartitionReplicas partition, AssignedPartitions state) {
     Integer last = state.lastLeaders().get(partition.toString());
     return (partition.inSync().stream().anyMatch(own::contains)
             || (last != null && own.contains(last)))

@@ -93,11 +93,11 @@ public record LostPartitions(
 
   /** Returns the topics that a stopped broker could lead without their data if it started now. */
   public Set<String> endangeredBy(Host host, NodeQueries nodeQueries) throws UnreadableException {
-    int id = brokers.brokerOn(host.name()).id();
+    ReplicaComparison replicas = replicas(brokers, brokers.brokerOn(host.name()).id());
     return topics(
         state.partitions().stream()
-            .filter(each -> each.inSync().contains(id) && !isAnyServing(each.inSync()))
-            .filter(replicas(brokers, id).complete(state, nodeQueries).negate())
+            .filter(each -> replicas.mayLead(each, state))
+            .filter(replicas.complete(state, nodeQueries).negate())
             .toList());
   }
 
