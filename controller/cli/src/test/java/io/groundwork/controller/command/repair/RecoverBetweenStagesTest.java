@@ -239,4 +239,29 @@ class RecoverBetweenStagesTest {
     assertThat(cluster.expect(3, "recover --gone node1,node2").problems())
         .contains("2 of 3 members");
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSwitchOfDynamicReconfigStaysWhereItStands(boolean hasBegun) {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    cluster.inventory.set("/components/zookeeper/dynamic_reconfig", "true");
+    if (hasBegun) {
+      cluster
+          .host("node2")
+          .files
+          .replaceAll(
+              (path, text) ->
+                  path.endsWith(ZOO_CFG) ? text.replace(":3888\n", ":3888;2181\n") : text);
+    }
+    cluster.damage("node1", Damage.REINSTALLED);
+    cluster.damage("node2", Damage.VOTER_DATA_EMPTIED);
+
+    cluster.expect(0, "recover --host-key node1=FINGERPRINT");
+
+    assertThat(cluster.running(ZooKeeper.UNIT)).hasSize(3);
+    assertThat(cluster.host("node1").files.get(ZOO_CFG).lines())
+        .filteredOn(line -> line.startsWith("server."))
+        .hasSize(3)
+        .allMatch(line -> line.contains(";") == hasBegun);
+  }
 }

@@ -29,7 +29,8 @@ record MembershipChange(
   /** Returns the intermediate states before the target. */
   List<Stage> stages() {
     List<Stage> waypoints = new ArrayList<>();
-    if (MembershipMode.wanted(ensemble).isFarFrom(MembershipMode.running(planContext, ensemble))) {
+    if (MembershipMode.target(planContext, ensemble)
+        .isFarFrom(MembershipMode.running(planContext, ensemble))) {
       waypoints.add(half());
     }
     List<Set<Integer>> states = steps.states();

@@ -33,6 +33,28 @@ enum MembershipMode {
     return dynamic && !ensemble.isStandalone() ? DYNAMIC : PLAIN;
   }
 
+  /**
+   * Returns the mode that a run writes. A recovery leaves a switch where it stands: a rebuilt
+   * member gets the mode that all have, or else the one that works beside both others.
+   */
+  static MembershipMode target(PlanContext planContext, Ensemble ensemble) {
+    List<MembershipMode> kept =
+        planContext.inventory().keepsStages() ? started(planContext, ensemble) : List.of();
+    if (kept.isEmpty()) {
+      return wanted(ensemble);
+    }
+    return kept.size() == 1 ? kept.get(0) : PORTS;
+  }
+
+  /** Returns the distinct modes of the members' last starts. */
+  static List<MembershipMode> started(PlanContext planContext, Ensemble ensemble) {
+    return ensemble.reachable().stream()
+        .filter(Member::hasStarted)
+        .map(member -> of(planContext.facts(member.host())))
+        .distinct()
+        .toList();
+  }
+
   /** Returns the modes of all running members. */
   static List<MembershipMode> running(PlanContext planContext, Ensemble ensemble) {
     List<MembershipMode> forms = new ArrayList<>();

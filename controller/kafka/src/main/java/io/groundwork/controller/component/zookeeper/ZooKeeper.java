@@ -67,6 +67,14 @@ public final class ZooKeeper {
         .toList();
   }
 
+  /** Checks whether a member has yet to start with the inventory's dynamic_reconfig. */
+  public static boolean switchesDynamicReconfig(PlanContext planContext) {
+    Ensemble ensemble = Ensemble.of(planContext).orElse(null);
+    return ensemble != null
+        && MembershipMode.started(planContext, ensemble).stream()
+            .anyMatch(mode -> mode != MembershipMode.wanted(ensemble));
+  }
+
   /** Asks the members that can be reached. One serves only while there is a leader. */
   public static boolean hasLeader(PlanContext planContext, NodeQueries nodeQueries) {
     return Ensemble.of(planContext).stream()

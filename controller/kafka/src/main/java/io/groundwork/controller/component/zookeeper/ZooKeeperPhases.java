@@ -43,7 +43,7 @@ final class ZooKeeperPhases {
   private final DynamicReconfig list;
 
   ZooKeeperPhases(PlanContext planContext, Ensemble ensemble) {
-    this(planContext, ensemble, MembershipMode.wanted(ensemble));
+    this(planContext, ensemble, MembershipMode.target(planContext, ensemble));
   }
 
   ZooKeeperPhases(PlanContext planContext, Ensemble ensemble, MembershipMode mode) {

@@ -23,9 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds where a cluster stands in a migration, or in a change of TLS or of ZooKeeper's members. The
- * next stage needs a healthy cluster, so a recovery restores the present one, and leaves the rest
- * to install.
+ * Finds where a cluster stands in a migration, or in a change of TLS, of dynamic_reconfig or of
+ * ZooKeeper's members. The next stage needs a healthy cluster, so a recovery restores the present
+ * one, and leaves the rest to install.
  */
 public record PresentStage(PlanContext hosts) {
   private static final int LOG_MILLIS = 120_000;
@@ -35,6 +35,7 @@ public record PresentStage(PlanContext hosts) {
     return changesEncryption()
         || migrates()
         || looksUnmigrated()
+        || ZooKeeper.switchesDynamicReconfig(hosts)
         || !ZooKeeper.futureMembers(hosts).isEmpty();
   }
 
@@ -122,7 +123,7 @@ public record PresentStage(PlanContext hosts) {
   /** Says what a recovery with that {@link #inventory} leaves to do. */
   public String sentence() {
     MigrationState state = MigrationState.of(hosts);
-    return "The cluster is between two stages of a migration, of TLS or of ZooKeeper's members; run install afterwards to finish that."
+    return "The cluster is between two stages of a migration, of TLS, of dynamic_reconfig or of ZooKeeper's members; run install afterwards to finish that."
         + (state.wanted() == MetadataStage.KRAFT && state.hasMigratingController()
             ? " A rebuilt controller runs without ZooKeeper, which closes the way back for good."
             : "");
