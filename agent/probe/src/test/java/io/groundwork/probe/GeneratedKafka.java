@@ -95,6 +95,9 @@ public final class GeneratedKafka {
   /** Where an open transaction begins in every partition. */
   public long lastStable = END;
 
+  /** The leader epoch of all committed offsets. That of the partitions is 1. */
+  public Optional<Integer> committedEpoch = Optional.of(7);
+
   private final int topics;
   private final int partitions;
   private final List<Node> brokers =
@@ -251,7 +254,7 @@ public final class GeneratedKafka {
               long offset = wanted.get(partition) instanceof OffsetSpec.EarliestSpec ? START : end;
               return withoutLeader.contains((TopicPartition) partition)
                   ? new KafkaFutureImpl<>()
-                  : done(new ListOffsetsResultInfo(offset, 1, Optional.empty()));
+                  : done(new ListOffsetsResultInfo(offset, 1, Optional.of(1)));
             }));
   }
 
@@ -281,7 +284,7 @@ public final class GeneratedKafka {
           .get()
           .forEach(
               (partition, offset) ->
-                  offsets.put(partition, new OffsetAndMetadata(offset, Optional.of(7), "")));
+                  offsets.put(partition, new OffsetAndMetadata(offset, committedEpoch, "")));
       answers.put(
           CoordinatorKey.byGroupId(group),
           withoutCoordinator.contains(group)

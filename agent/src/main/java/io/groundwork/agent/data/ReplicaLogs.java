@@ -7,6 +7,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.RecoveryQuery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /** Reads how far the replicas in a broker's log directories reach. */
 public final class ReplicaLogs {
   private static final Pattern OFFSET = Pattern.compile("([\\w.-]+) ([0-9]+) ([0-9]{1,18})");
-  private static final Pattern EPOCH = Pattern.compile("([0-9]{1,9}) [0-9]+");
+  private static final Pattern EPOCH = Pattern.compile("([0-9]{1,9}) ([0-9]{1,18})");
   private static final Pattern TOPIC_ID = Pattern.compile("topic_id: *(\\S+)");
   private static final int MOST = 64 << 20;
 
@@ -50,6 +51,30 @@ public final class ReplicaLogs {
       return new Answer.Failure(ErrorMessages.describe(e), false);
     }
     return new HostAnswer.ReplicaEnds(ends);
+  }
+
+  /** Leaves out the partitions that the directories lack. */
+  public static Answer epochEnds(RecoveryQuery.EpochEnds query, NodeView node) {
+    Map<String, Long> ends = new TreeMap<>();
+    try {
+      for (String directory : query.directories()) {
+        for (var epoch : query.epochs().entrySet()) {
+          String partition = directory + "/" + epoch.getKey();
+          if (isDirectory(partition, node)) {
+            ends.put(
+                epoch.getKey(),
+                matches(partition + "/leader-epoch-checkpoint", EPOCH, node)
+                    .filter(each -> Long.parseLong(each.group(1)) > epoch.getValue())
+                    .mapToLong(each -> Long.parseLong(each.group(2)))
+                    .min()
+                    .orElse(Long.MAX_VALUE));
+          }
+        }
+      }
+    } catch (IOException e) {
+      return new Answer.Failure(ErrorMessages.describe(e), false);
+    }
+    return new HostAnswer.EpochEnds(ends);
   }
 
   /** Reads Kafka's checkpoint of a log directory, by partition. Damaged lines are left out. */

@@ -122,11 +122,13 @@ public sealed interface BackupAnswer extends Answer {
    * What a group has committed, by topic and the number of the partition.
    *
    * @param metadata the texts beside the offsets, without empty ones
+   * @param leaderEpochs the latest in which a message before each offset was written, if known
    */
   record Group(
       String name,
       Map<String, Map<Integer, Long>> offsets,
-      Map<String, Map<Integer, String>> metadata) {
+      Map<String, Map<Integer, String>> metadata,
+      Map<String, Map<Integer, Long>> leaderEpochs) {
     /** Returns the number of its offsets. */
     public int count() {
       return offsets.values().stream().mapToInt(Map::size).sum();

@@ -55,6 +55,9 @@ public sealed interface HostAnswer extends Answer {
   /** The first file without a copy in each subdirectory; none if the directory is missing. */
   record Uncopied(Map<String, String> bySubdirectory) implements HostAnswer {}
 
+  /** The first offset of a later leader epoch in each replica; Long.MAX_VALUE if it has none. */
+  record EpochEnds(Map<String, Long> byPartition) implements HostAnswer {}
+
   /** The replicas that log directories have, by the names of their partitions. */
   record ReplicaEnds(Map<String, ReplicaEnd> byPartition) implements HostAnswer {}
 

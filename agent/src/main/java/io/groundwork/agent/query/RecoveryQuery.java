@@ -1,8 +1,9 @@
 package io.groundwork.agent.query;
 
 import java.util.List;
+import java.util.Map;
 
-/** A query about the files that have survived the loss of a quorum. No service needs to run. */
+/** A query about the files that have survived a loss of data. No service needs to run. */
 public sealed interface RecoveryQuery<A extends Answer> extends NodeQuery<A> {
 
   /** Reads the metadata log in a data directory of a controller or a broker. */
@@ -24,6 +25,10 @@ public sealed interface RecoveryQuery<A extends Answer> extends NodeQuery<A> {
   /** Reads all replicas in a broker's log directories. */
   record Replicas(List<String> directories, int timeoutMillis)
       implements RecoveryQuery<RecoveryAnswer.Replicas>, ReadOnly<RecoveryAnswer.Replicas> {}
+
+  /** Reads where a leader epoch of each partition ends in a broker's log directories. */
+  record EpochEnds(List<String> directories, Map<String, Long> epochs, int timeoutMillis)
+      implements RecoveryQuery<HostAnswer.EpochEnds>, ReadOnly<HostAnswer.EpochEnds> {}
 
   /** Reads a part of a file. */
   record ReadPiece(String path, long position, int length, int timeoutMillis)

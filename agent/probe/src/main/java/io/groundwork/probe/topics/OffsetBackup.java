@@ -4,6 +4,7 @@ import io.groundwork.agent.query.BackupAnswer;
 import io.groundwork.agent.query.BackupAnswer.Group;
 import io.groundwork.agent.query.BackupQuery;
 import io.groundwork.agent.query.TopicState;
+import io.groundwork.agent.wire.NumberMap;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -12,6 +13,7 @@ import io.groundwork.probe.client.GroupPage;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +23,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads the consumer offsets for a backup, and the ids of the topics that they belong to. */
 public record OffsetBackup(Admin admin, QueryDeadline deadline) {
@@ -83,6 +87,7 @@ public record OffsetBackup(Admin admin, QueryDeadline deadline) {
     List<Group> groups = new ArrayList<>();
     long count = 0;
     long characters = 0;
+    Map<String, Map<Integer, Long>> epochs = new HashMap<>();
     for (GroupPage page :
         GroupPage.split(admin, GroupKind.CONSUMER, query.groups(), query.partitions())) {
       var asked =
@@ -97,7 +102,8 @@ public record OffsetBackup(Admin admin, QueryDeadline deadline) {
                 AdminFutures.get(
                     asked.partitionsToOffsetAndMetadata(name),
                     "reading the offsets of group " + name,
-                    deadline));
+                    deadline),
+                epochs);
         groups.add(group);
         count += group.count();
         characters +=
@@ -105,18 +111,26 @@ public record OffsetBackup(Admin admin, QueryDeadline deadline) {
                 .flatMap(texts -> texts.values().stream())
                 .mapToLong(String::length)
                 .sum();
-        if (characters >= PAGE_CHARACTERS) {
+        if (count >= PAGE_OFFSETS
+            || characters >= PAGE_CHARACTERS
+            || deadline.remainingMillis() < deadline.totalMillis() / 2) {
           return new BackupAnswer.Groups(groups);
         }
-      }
-      if (count >= PAGE_OFFSETS || deadline.remainingMillis() < deadline.totalMillis() / 2) {
-        break;
       }
     }
     return new BackupAnswer.Groups(groups);
   }
 
-  private static Group group(String name, Map<TopicPartition, OffsetAndMetadata> committed) {
+  /**
+   * An offset that was committed without a leader epoch gets the present one of its partition.
+   *
+   * @param present the leader epochs that have been read so far, by topic
+   */
+  private Group group(
+      String name,
+      Map<TopicPartition, OffsetAndMetadata> committed,
+      Map<String, Map<Integer, Long>> present)
+      throws UnansweredException, InterruptedException {
     Map<String, Map<Integer, String>> metadata = new TreeMap<>();
     committed.forEach(
         (partition, offset) -> {
@@ -126,6 +140,49 @@ public record OffsetBackup(Admin admin, QueryDeadline deadline) {
                 .put(partition.partition(), offset.metadata());
           }
         });
-    return new Group(name, GroupPage.byTopic(committed, OffsetAndMetadata::offset), metadata);
+    var offsets = GroupPage.byTopic(committed, OffsetAndMetadata::offset);
+    var own = GroupPage.byTopic(committed, each -> each.leaderEpoch().orElse(-1));
+    present.putAll(
+        leaderEpochs(
+            offsets.entrySet().stream()
+                .filter(
+                    each ->
+                        own.getOrDefault(each.getKey(), Map.of()).size() < each.getValue().size())
+                .map(Map.Entry::getKey)
+                .filter(topic -> !present.containsKey(topic))
+                .toList()));
+    Map<String, Map<Integer, Long>> epochs = new TreeMap<>();
+    offsets.forEach(
+        (topic, partitions) -> {
+          Map<Integer, Long> known = new HashMap<>(present.getOrDefault(topic, Map.of()));
+          known.putAll(own.getOrDefault(topic, Map.of()));
+          known.keySet().removeIf(number -> !partitions.containsKey(number));
+          epochs.put(topic, NumberMap.copyOf(known));
+        });
+    return new Group(name, offsets, metadata, epochs);
+  }
+
+  /** Leaves out offline partitions, which must not prevent a backup. */
+  private Map<String, Map<Integer, Long>> leaderEpochs(List<String> topics)
+      throws UnansweredException, InterruptedException {
+    AdminPages pages = new AdminPages(admin, deadline);
+    List<TopicPartition> led = new ArrayList<>();
+    pages.topics(
+        topics,
+        topic ->
+            topic.partitions().stream()
+                .filter(each -> each.leader() != null && each.leader().id() >= 0)
+                .forEach(each -> led.add(new TopicPartition(topic.name(), each.partition()))));
+    Map<String, Map<Integer, Long>> epochs = new HashMap<>();
+    pages.offsets(
+        led,
+        partition -> OffsetSpec.latest(),
+        List.of(UnknownTopicOrPartitionException.class),
+        (partition, end) -> {
+          var ofTopic = epochs.computeIfAbsent(partition.topic(), topic -> new HashMap<>());
+          end.leaderEpoch().ifPresent(epoch -> ofTopic.put(partition.partition(), (long) epoch));
+        });
+    epochs.replaceAll((topic, byPartition) -> NumberMap.copyOf(byPartition));
+    return epochs;
   }
 }

@@ -46,6 +46,8 @@ record EtcdSnapshots(Path root, CommandRunner commands, Duration limit) {
         }
       }
     }
+    // A member that is cut off would save its outdated state. A read needs the quorum.
+    new EtcdCommands(commands, node, limit).run("get", "health");
     Answer saved =
         new ControlPlaneCommands(root, commands, node, limit)
             .saveEtcd(outgoing(id), "groundwork-" + OUTGOING + id + ".db");

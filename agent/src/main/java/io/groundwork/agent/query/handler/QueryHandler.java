@@ -103,6 +103,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.DeletedReplicas.class, q -> DeletedReplicaSizes.answer(q, new LiveView()));
     on(NodeQuery.ExpiredBytes.class, q -> ExpiredSegments.answer(q, new LiveView()));
     on(NodeQuery.ReplicaEnds.class, q -> ReplicaLogs.answer(q, new LiveView()));
+    on(RecoveryQuery.EpochEnds.class, q -> ReplicaLogs.epochEnds(q, new LiveView()));
     on(DamagedFiles.Query.class, q -> DamagedFileSearch.answer(q, new LiveView()));
     Stream.of(
             RecoveryQuery.Replicas.class,

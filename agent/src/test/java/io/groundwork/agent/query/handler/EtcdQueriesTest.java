@@ -195,4 +195,15 @@ class EtcdQueriesTest {
     assertThat(at("/etc/motd")).doesNotExist();
     assertThat(at(DATABASE)).hasContent("present");
   }
+
+  @Test
+  void aMemberWithoutItsQuorumSavesNoSnapshot() throws IOException {
+    write(KubernetesMember.ETCD, "    - --data-dir=/var/lib/etcd\n");
+    fails = argv -> argv.contains("get");
+
+    assertThat(answer(new EtcdQuery.SaveSnapshot("cp1", "1", MILLIS)))
+        .asString()
+        .contains("it has failed");
+    assertThat(commands).noneMatch(each -> each.contains("snapshot save"));
+  }
 }

@@ -4,12 +4,15 @@ import io.groundwork.agent.query.BackupAnswer.Acl;
 import io.groundwork.agent.query.BackupAnswer.Group;
 import io.groundwork.agent.query.BackupAnswer.Quota;
 import io.groundwork.agent.query.EtcdAnswer;
+import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.report.Format;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +94,21 @@ public record Backup(
    */
   public record Etcd(
       EtcdAnswer.Snapshot snapshot, Map<String, EtcdAnswer.NodeFiles> controlPlanes) {}
+
+  /** Returns what tells its clusters from later ones with the same name, by product. */
+  Map<String, String> identities() {
+    Map<String, String> all = new TreeMap<>();
+    if (kafka != null) {
+      all.put("Kafka", kafka.clusterId());
+    }
+    if (etcd != null) {
+      etcd.controlPlanes().values().stream()
+          .map(files -> files.text(ClusterPreflight.AUTHORITY).strip())
+          .max(Comparator.naturalOrder())
+          .ifPresent(authority -> all.put("Kubernetes", authority));
+    }
+    return all;
+  }
 
   /** Returns lines that say what it holds, and what it does not. */
   public List<String> describe() {

@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -75,22 +76,44 @@ public record BackupFile(Path path, Secret passphrase) {
     }
   }
 
-  /** Refuses to replace a file that this cluster's backup with this passphrase has not written. */
-  void requireEarlierBackupOf(String cluster) {
-    String next = "Nothing was changed. Move that file away, or give another one with -o.";
-    String other;
+  /**
+   * Refuses to replace a file that this cluster's backup with this passphrase has not written.
+   *
+   * @return the {@link Backup#identities} of that file; none if there is no file
+   */
+  Map<String, String> requireEarlierBackupOf(String cluster) {
     try {
-      other =
-          Files.exists(path) && Files.size(path) > 0
-              ? decrypt(path, OutputStream.nullOutputStream()).cluster()
-              : cluster;
+      if (!Files.exists(path) || Files.size(path) == 0) {
+        return Map.of();
+      }
+      Backup earlier = decrypt(path, OutputStream.nullOutputStream());
+      if (!earlier.cluster().equals(cluster)) {
+        throw notReplaced("it is the backup of " + earlier.cluster());
+      }
+      return earlier.identities();
     } catch (IOException e) {
-      throw new InvalidInputException(
-          path.toString(), "it exists, and is no whole backup with this passphrase", next);
+      throw notReplaced("it exists, and is no whole backup with this passphrase");
     }
-    if (!other.equals(cluster)) {
-      throw new InvalidInputException(path.toString(), "it is the backup of " + other, next);
-    }
+  }
+
+  /** A timer must not replace the backup of a lost cluster by that of its empty successor. */
+  void requireSameClusters(Map<String, String> earlier, Backup next) {
+    earlier.forEach(
+        (product, identity) -> {
+          if (!identity.equals(next.identities().get(product))) {
+            throw notReplaced(
+                "it has a "
+                    + product
+                    + " cluster that was replaced since, or that the inventory lacks");
+          }
+        });
+  }
+
+  private InvalidInputException notReplaced(String why) {
+    return new InvalidInputException(
+        path.toString(),
+        why,
+        "Nothing was changed. Move that file away, or give another one with -o.");
   }
 
   /** Returns the absolute path of an argument. */

@@ -40,7 +40,7 @@ public record BackupOperation(BackupFile file, Path inventory) implements Operat
   @Override
   public void run(RunContext context) {
     Inventory all = context.runInputs().inventory();
-    file.requireEarlierBackupOf(all.cluster());
+    Map<String, String> earlier = file.requireEarlierBackupOf(all.cluster());
     OperatorFiles files =
         new OperatorFiles(all, context.runInputs().components().values(), file.path());
     Backup.Folder folder = files.collect(inventory);
@@ -65,6 +65,7 @@ public record BackupOperation(BackupFile file, Path inventory) implements Operat
               kafka,
               etcd == null ? null : etcd.etcd(),
               notHeld);
+      file.requireSameClusters(earlier, backup);
       context.throwIfCancelled();
       file.write(backup, etcd == null ? out -> {} : etcd);
       backup.summarize().forEach(line -> context.note(null, "", line));

@@ -6,8 +6,11 @@ import io.groundwork.agent.query.BackupAnswer.Quota;
 import io.groundwork.agent.wire.NumberMap;
 import io.groundwork.controller.command.backup.Backup.Topic;
 import io.groundwork.controller.report.JsonTree;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,6 +31,7 @@ final class KafkaTables {
   private static final String QUOTAS = FOLDER + "quotas.jsonl";
   private static final String GROUPS = FOLDER + "groups.jsonl";
   private static final String CLAIMED = "claimed_acls";
+  private static final String EPOCHS = "leader_epochs";
 
   private KafkaTables() {}
 
@@ -106,7 +110,14 @@ final class KafkaTables {
             kafka.groups(),
             each ->
                 Map.of(
-                    "name", each.name(), "offsets", each.offsets(), "metadata", each.metadata())));
+                    "name",
+                    each.name(),
+                    "offsets",
+                    each.offsets(),
+                    "metadata",
+                    each.metadata(),
+                    EPOCHS,
+                    each.leaderEpochs())));
     return files;
   }
 
@@ -122,7 +133,8 @@ final class KafkaTables {
   }
 
   static Backup.Kafka read(Map<String, byte[]> files) throws IOException {
-    JsonObject cluster = JsonObject.parse(text(files, CLUSTER));
+    JsonObject cluster =
+        JsonObject.parse(new String(bytes(files, CLUSTER), StandardCharsets.UTF_8));
     Set<Acl> granted = new HashSet<>();
     List<Acl> acls =
         rows(
@@ -170,36 +182,44 @@ final class KafkaTables {
   }
 
   private static Group group(JsonObject row) throws IOException {
-    JsonObject offsets = row.object("offsets");
     JsonObject metadata = row.object("metadata");
     return new Group(
         row.text("name"),
-        offsets.values(
-            topic -> topic,
-            topic ->
-                NumberMap.copyOf(
-                    offsets.object(topic).values(Integer::valueOf, offsets.object(topic)::number))),
+        numbers(row.object("offsets")),
         metadata.values(
             topic -> topic,
-            topic ->
-                metadata.object(topic).values(Integer::valueOf, metadata.object(topic)::text)));
+            topic -> metadata.object(topic).values(Integer::valueOf, metadata.object(topic)::text)),
+        row.has(EPOCHS) ? numbers(row.object(EPOCHS)) : Map.of());
+  }
+
+  /** Shares the names of topics, which thousands of groups repeat. */
+  private static Map<String, Map<Integer, Long>> numbers(JsonObject byTopic) throws IOException {
+    return byTopic.values(
+        String::intern,
+        topic ->
+            NumberMap.copyOf(
+                byTopic.object(topic).values(Integer::valueOf, byTopic.object(topic)::number)));
   }
 
   private static <T> List<T> rows(
       Map<String, byte[]> files, String name, JsonObject.Reader<JsonObject, T> reader)
       throws IOException {
     List<T> rows = new ArrayList<>();
-    for (String line : text(files, name).lines().toList()) {
+    BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(
+                new ByteArrayInputStream(bytes(files, name)), StandardCharsets.UTF_8));
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       rows.add(reader.read(JsonObject.parse(line)));
     }
     return rows;
   }
 
-  private static String text(Map<String, byte[]> files, String name) throws IOException {
+  private static byte[] bytes(Map<String, byte[]> files, String name) throws IOException {
     byte[] bytes = files.get(name);
     if (bytes == null) {
       throw new IOException(name + " is missing");
     }
-    return new String(bytes, StandardCharsets.UTF_8);
+    return bytes;
   }
 }

@@ -39,12 +39,19 @@ public final class Passphrase {
     return checked(typed == null ? "" : new String(typed), "none was entered");
   }
 
-  private static Secret checked(String passphrase, String ifEmpty) {
+  static Secret checked(String passphrase, String ifEmpty) {
     if (passphrase.isEmpty()) {
       throw new InvalidInputException(
           "no passphrase",
           ifEmpty,
           "Export the passphrase as " + VARIABLE + ", or unset that and enter it at a terminal.");
+    }
+    // Java replaces what it cannot decode. The real passphrase would not open such a backup.
+    if (passphrase.indexOf('\uFFFD') >= 0) {
+      throw new InvalidInputException(
+          "passphrase",
+          "it has characters that this locale cannot read",
+          "Set LC_ALL to a locale with UTF-8 that 'locale -a' lists, then run the command again.");
     }
     return new Secret(passphrase);
   }

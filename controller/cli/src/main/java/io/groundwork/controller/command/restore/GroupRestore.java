@@ -112,6 +112,7 @@ public record GroupRestore(RestoreOptions options, String name) implements Opera
             .map(Backup.Topic::name)
             .toList();
     Map<String, TopicContents> contents = new HashMap<>();
+    Map<String, Long> epochEnds = new HashMap<>();
     for (List<String> page : TopicReader.batches(same)) {
       contents.putAll(
           cluster
@@ -119,6 +120,7 @@ public record GroupRestore(RestoreOptions options, String name) implements Opera
                   new TopicQuery.Measure(
                       cluster.brokers().servers(), page, Map.of(), false, KAFKA_MILLIS))
               .byName());
+      epochEnds.putAll(new SavedEpochs(cluster, saved).ends(page));
     }
     OffsetPlan plan =
         new OffsetPlan(
@@ -127,7 +129,8 @@ public record GroupRestore(RestoreOptions options, String name) implements Opera
                 .findFirst()
                 .map(Group::offsets)
                 .orElse(Map.of()),
-            contents);
+            contents,
+            epochEnds);
     if (plan.usable == 0) {
       Event.Finding first = plan.findings.get(0);
       throw context.refuse(

@@ -19,6 +19,7 @@ final class OffsetPlan {
 
   private final Group saved;
   private final Map<String, Map<Integer, Long>> present;
+  private final Map<String, Long> epochEnds;
 
   /** The offsets that differ from the present ones. */
   final List<GroupPosition> positions = new ArrayList<>();
@@ -30,11 +31,16 @@ final class OffsetPlan {
 
   /**
    * @param contents of the topics that are still those of the backup
+   * @param epochEnds by partition, where the leader epoch of its saved offset ends
    */
   OffsetPlan(
-      Group saved, Map<String, Map<Integer, Long>> present, Map<String, TopicContents> contents) {
+      Group saved,
+      Map<String, Map<Integer, Long>> present,
+      Map<String, TopicContents> contents,
+      Map<String, Long> epochEnds) {
     this.saved = saved;
     this.present = present;
+    this.epochEnds = epochEnds;
     List<String> replaced = new ArrayList<>();
     saved
         .offsets()
@@ -65,16 +71,22 @@ final class OffsetPlan {
   private void plan(
       String topic, Map<Integer, Long> offsets, List<TopicContents.Partition> partitions) {
     List<String> beyond = new ArrayList<>();
+    List<String> truncated = new ArrayList<>();
     long expired = 0;
     for (Map.Entry<Integer, Long> each : offsets.entrySet()) {
       int number = each.getKey();
-      if (number >= partitions.size() || each.getValue() > partitions.get(number).end()) {
+      long firstUnread =
+          Math.min(each.getValue(), epochEnds.getOrDefault(topic + "-" + number, Long.MAX_VALUE));
+      if (number >= partitions.size() || firstUnread > partitions.get(number).end()) {
         beyond.add(topic + "-" + number);
         continue;
       }
       usable++;
-      long offset = Math.max(each.getValue(), partitions.get(number).start());
-      expired += offset - each.getValue();
+      long offset = Math.max(firstUnread, partitions.get(number).start());
+      expired += offset - firstUnread;
+      if (offset < each.getValue()) {
+        truncated.add(topic + "-" + number);
+      }
       if (!Objects.equals(present(topic, number), offset)) {
         String metadata = saved.metadata().getOrDefault(topic, Map.of()).getOrDefault(number, "");
         positions.add(
@@ -90,6 +102,15 @@ final class OffsetPlan {
               "the offsets in " + Format.shortList(beyond) + " are not restored",
               "they lie beyond the end, so messages were lost since the backup",
               "There the group keeps its present offsets, or begins as its auto.offset.reset says."));
+    }
+    if (!truncated.isEmpty()) {
+      findings.add(
+          Finding.warning(
+              null,
+              "log-truncated",
+              "the saved offsets in " + Format.shortList(truncated) + " would skip messages",
+              "a later leader epoch begins before them, as after an unclean leader election",
+              "The group continues where that epoch begins."));
     }
     if (expired > 0) {
       findings.add(

@@ -3,6 +3,8 @@ package io.groundwork.controller.command.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.query.BackupAnswer.Group;
+import io.groundwork.agent.query.EtcdAnswer;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Secret;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +18,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
@@ -218,5 +223,66 @@ class BackupFileTest {
         .hasMessageContaining("not an earlier backup");
     assertThatThrownBy(() -> BackupFile.replaceable(folder + "/a/b"))
         .hasMessageContaining("not a folder that you can write");
+  }
+
+  private Backup with(Backup.Kafka kafka, Backup.Etcd etcd) {
+    return new Backup("prod", Instant.EPOCH, "", Backup.Folder.NONE, kafka, etcd, List.of());
+  }
+
+  private static Backup.Kafka newKafka(Group... groups) {
+    return new Backup.Kafka(
+        "new",
+        List.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(groups));
+  }
+
+  @Test
+  void theBackupOfAFormerClusterWithTheSameNameMustBeMovedAway() throws IOException {
+    write(backup);
+    Map<String, String> earlier = file().requireEarlierBackupOf("prod");
+    var authority = new EtcdAnswer.NodeFile("/etc/kubernetes/pki/ca.crt", 0644, "bmV3", "");
+    var newEtcd =
+        new Backup.Etcd(
+            backup.etcd().snapshot(), Map.of("cp1", new EtcdAnswer.NodeFiles(List.of(authority))));
+
+    file().requireSameClusters(earlier, backup);
+    for (Backup next :
+        List.of(
+            with(newKafka(), backup.etcd()),
+            with(backup.kafka(), newEtcd),
+            with(backup.kafka(), null))) {
+      assertThatThrownBy(() -> file().requireSameClusters(earlier, next))
+          .hasMessageContaining("Move that file away");
+    }
+
+    Files.move(file().path(), folder.resolve("former.tar.gpg"));
+    assertThat(file().requireEarlierBackupOf("prod")).isEmpty();
+  }
+
+  @Test
+  void theLeaderEpochsOfOffsetsAreKept() throws IOException {
+    Group group =
+        new Group(
+            "billing", Map.of("orders", Map.of(0, 7L)), Map.of(), Map.of("orders", Map.of(0, 4L)));
+
+    write(with(newKafka(group), null));
+
+    assertThat(file().read().kafka().groups()).containsExactly(group);
+  }
+
+  @Test
+  void aPassphraseThatTheLocaleHasGarbledIsRefused() {
+    byte[] typed = SampleBackup.PASSPHRASE.reveal().getBytes(StandardCharsets.UTF_8);
+
+    assertThatThrownBy(() -> Passphrase.checked(new String(typed, StandardCharsets.US_ASCII), ""))
+        .hasMessageContaining("Set LC_ALL");
+    assertThat(Passphrase.checked(new String(typed, StandardCharsets.UTF_8), "").reveal())
+        .isEqualTo(SampleBackup.PASSPHRASE.reveal());
   }
 }

@@ -59,7 +59,8 @@ final class SampleBackup {
                 new Group(
                     "bill\ning",
                     Map.of("orders", Map.of(0, 7L, 2, 5_000_000_000L)),
-                    Map.of("orders", Map.of(2, "day 3")))));
+                    Map.of("orders", Map.of(2, "day 3")),
+                    Map.of())));
     EtcdAnswer.NodeFiles node =
         new EtcdAnswer.NodeFiles(
             List.of(

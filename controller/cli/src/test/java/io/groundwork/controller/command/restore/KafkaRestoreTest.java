@@ -10,8 +10,10 @@ import io.groundwork.agent.query.BackupAnswer.Acl;
 import io.groundwork.agent.query.BackupAnswer.Group;
 import io.groundwork.agent.query.BackupAnswer.Quota;
 import io.groundwork.agent.query.BackupQuery;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.agent.query.TopicChange;
 import io.groundwork.agent.query.TopicContents;
 import io.groundwork.agent.query.TopicQuery;
@@ -33,6 +35,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores definitions and offsets in a cluster that has the topic clicks, with 120 messages. */
 class KafkaRestoreTest {
@@ -54,6 +58,8 @@ class KafkaRestoreTest {
   private long savedOffset = 70;
   private UserConsent consent = UserConsent.GIVEN;
   private boolean dryRun;
+  private long epochEnd = Long.MAX_VALUE;
+  private Set<String> failingDisks = Set.of();
 
   private Answer answer(String host, NodeQuery<?> query) {
     if (query instanceof BackupQuery.ReadCatalog) {
@@ -64,6 +70,11 @@ class KafkaRestoreTest {
           List.copyOf(acls), List.of(), List.of(), List.of(), List.of(), List.copyOf(quotas));
     } else if (query instanceof BackupQuery.ReadOffsets) {
       return new BackupAnswer.Groups(List.of(billing(100)));
+    } else if (query instanceof RecoveryQuery.EpochEnds ends) {
+      assertThat(ends.epochs()).isEqualTo(Map.of("clicks-0", 4L));
+      return failingDisks.contains(host)
+          ? new Answer.Failure("Input/output error", false)
+          : new HostAnswer.EpochEnds(Map.of("clicks-0", epochEnd));
     } else if (query instanceof BackupQuery.CreateAcls create) {
       acls.addAll(create.acls());
       changes.addAll(create.acls());
@@ -82,7 +93,8 @@ class KafkaRestoreTest {
   }
 
   private static Group billing(long offset) {
-    return new Group("billing", Map.of("clicks", Map.of(0, offset)), Map.of());
+    return new Group(
+        "billing", Map.of("clicks", Map.of(0, offset)), Map.of(), Map.of("clicks", Map.of(0, 4L)));
   }
 
   private int run(Function<RestoreOptions, Operation> part) {
@@ -193,7 +205,7 @@ class KafkaRestoreTest {
     var contents =
         new TopicContents(List.of(new TopicContents.Partition(90, 90, 120, 0)), null, List.of());
 
-    OffsetPlan plan = new OffsetPlan(billing(70), Map.of(), Map.of("clicks", contents));
+    OffsetPlan plan = new OffsetPlan(billing(70), Map.of(), Map.of("clicks", contents), Map.of());
 
     assertThat(plan.positions).map(GroupPosition::offset).containsExactly(90L);
     assertThat(plan.findings).singleElement().asString().contains("up to 20 messages of clicks");
@@ -228,5 +240,30 @@ class KafkaRestoreTest {
     assertThatThrownBy(() -> run(options -> new GroupRestore(options, "biling")))
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("Did you mean billing?");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"70, 50, 50, 1", "121, 50, 50, 1", "70, 70, 70, 0", "70, 90, 70, 0"})
+  void aGroupSkipsNoMessageOfALaterLeaderEpoch(long saved, long end, long restored, int warnings) {
+    savedOffset = saved;
+    epochEnd = end;
+
+    assertThat(run(options -> new GroupRestore(options, "billing"))).isZero();
+
+    assertThat(changes).containsExactly(restored);
+    assertThat(scenario.events(Event.Finding.class))
+        .filteredOn(each -> each.check().equals("log-truncated"))
+        .hasSize(warnings);
+  }
+
+  @Test
+  void oneInSyncReplicaMustShowItsLeaderEpochs() {
+    failingDisks = Set.of("node1", "node2", "node3");
+    assertGroupRefused("no in-sync replica of clicks-0 can be read");
+
+    failingDisks = Set.of("node1", "node2");
+
+    assertThat(run(options -> new GroupRestore(options, "billing"))).isZero();
+    assertThat(changes).containsExactly(70L);
   }
 }

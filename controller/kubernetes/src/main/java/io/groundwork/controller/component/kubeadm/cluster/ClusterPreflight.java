@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Checks whether the machines can become the cluster of the inventory, or are its nodes already.
  */
 public final class ClusterPreflight {
-  static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
+  public static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
   public static final String BRIDGE_PLUGIN = "/opt/cni/bin/bridge";
   public static final String ROUTES = "/proc/net/route";
 
