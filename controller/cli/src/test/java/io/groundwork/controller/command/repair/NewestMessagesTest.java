@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.fixture.Damage;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -147,11 +149,71 @@ class NewestMessagesTest {
     assertThat(cluster.running(Broker.UNIT)).containsExactly("node1");
 
     if (isLossAccepted) {
-      cluster.expect(4, "rebuild --host node3 --lose orders");
-      assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node3");
+      rebuildFromTheSurvivor(cluster);
     } else {
       cluster.mend("node2", Damage.MACHINE_DOWN);
       cluster.repair("start");
     }
+  }
+
+  @Test
+  void aSurvivorLeadsAlthoughAnotherEligibleReplicaIsDown() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    cluster.damage("node1", Damage.SERVICE_STOPPED);
+    cluster.damage("node2", Damage.MACHINE_DOWN);
+    cluster.host("node3").stop(Broker.UNIT);
+    cluster.host("node3").files.put(LOG, "0");
+    cluster.expect(4, "start --limit node1");
+
+    rebuildFromTheSurvivor(cluster);
+  }
+
+  @Test
+  void anEmptyFollowerLeavesThePartitionToTheLastLeader() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    cluster.damage("node1", Damage.SERVICE_STOPPED);
+    cluster.damage("node3", Damage.DATA_EMPTIED);
+    cluster.damage("node2", Damage.MACHINE_DOWN);
+    cluster.kafka.lastLeaders = Map.of("orders-0", 1);
+    cluster.expect(4, "start");
+
+    cluster.expect(4, "rebuild --host node3 --lose orders");
+
+    assertThat(cluster.kafka.inSync()).isEmpty();
+    cluster.mend("node2", Damage.MACHINE_DOWN);
+    cluster.repair("start");
+  }
+
+  @Test
+  void anOldBackupStaysDownIfTheClusterFailsAfterTheComparison() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.ZOOKEEPER, 3);
+    cluster.kafka.hosts.forEach(host -> host.stop(Broker.UNIT));
+    cluster.host("node3").files.put(LOG, "0");
+    AtomicBoolean hasCompared = new AtomicBoolean();
+    for (SimulatedHost host : cluster.kafka.hosts) {
+      host.answers =
+          query -> {
+            hasCompared.compareAndSet(false, query instanceof NodeQuery.ReplicaEnds);
+            return query instanceof KafkaQuery.Assignments && hasCompared.getAndSet(false)
+                ? new Answer.Failure("connection lost", false)
+                : cluster.kafka.answer(host, query);
+          };
+    }
+
+    assertThat(cluster.expect(3, "start --limit node3").problems()).contains("lack all or part");
+    assertThat(cluster.running(Broker.UNIT)).isEmpty();
+  }
+
+  private static void rebuildFromTheSurvivor(DamagedCluster cluster) {
+    long survived = cluster.kafka.messages(0);
+    cluster.kafka.isWrittenTo = false;
+
+    var rebuilt = cluster.expect(4, "rebuild --host node3 --lose orders");
+
+    assertThat(survived).isPositive();
+    assertThat(cluster.kafka.inSync())
+        .as(rebuilt.problems())
+        .map(cluster.kafka::messages)
+        .containsExactly(survived, survived);
   }
 }

@@ -109,7 +109,7 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
             });
     if (!outdated.isEmpty()) {
       // Another in-sync replica may have started meanwhile, and taken new messages.
-      AssignedPartitions now = PartitionAssignments.read(brokers, own, nodeQueries);
+      AssignedPartitions now = readAgain(state, nodeQueries);
       outdated.retainAll(
           now.partitions().stream()
               .filter(each -> mayLead(each, now))
@@ -117,6 +117,15 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
               .collect(Collectors.toSet()));
     }
     return outdated;
+  }
+
+  /** Without an answer the former one holds: a failure must not undo what the disks have shown. */
+  private AssignedPartitions readAgain(AssignedPartitions former, NodeQueries nodeQueries) {
+    try {
+      return PartitionAssignments.read(brokers, own, nodeQueries);
+    } catch (UnreadableException e) {
+      return former;
+    }
   }
 
   /** An untouched broker must start beside a failing one, and an absent replica is lost anyway. */

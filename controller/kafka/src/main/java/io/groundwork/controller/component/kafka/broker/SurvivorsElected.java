@@ -10,6 +10,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaStep;
+import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
 import io.groundwork.controller.component.kafka.cluster.UnreadableException;
 import io.groundwork.controller.component.kafka.partitions.PartitionAssignments;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lets the newest surviving replica lead each partition whose last in-sync replica is lost.
+ * Lets the newest surviving replica lead each partition whose in-sync replicas are lost or down.
  * Otherwise the rebuilt broker would lead it with an empty or outdated log, and the survivors would
  * delete theirs. After a shutdown, the broker that stopped last is the only one in sync, although
  * the others usually have every message.
@@ -59,7 +60,6 @@ record SurvivorsElected(KafkaMemberRecovery recovery, Facts facts, Set<String> t
     }
   }
 
-  /** A partition that another broker has in sync waits for that broker, even if it is down. */
   private List<PartitionReplicas> lost(AssignedPartitions state, NodeQueries nodeQueries)
       throws UnreadableException {
     BrokerData data = new BrokerData(recovery.host(), facts);
@@ -67,7 +67,20 @@ record SurvivorsElected(KafkaMemberRecovery recovery, Facts facts, Set<String> t
     return state.partitions().stream()
         .filter(each -> topics.contains(each.topic()))
         .filter(replicas.complete(state, nodeQueries).negate())
-        .filter(each -> each.inSync().stream().allMatch(recovery.ownIds()::contains))
+        .filter(
+            each ->
+                each.inSync().stream().allMatch(recovery.ownIds()::contains)
+                    || (replicas.mayLead(each, state) && !waitsForOthers(each, state)))
         .toList();
+  }
+
+  /**
+   * Checks whether Kafka 4 keeps the partition for its other eligible replicas, which are down. A
+   * broker that returns with an empty directory can lead only as the last leader.
+   */
+  private boolean waitsForOthers(PartitionReplicas partition, AssignedPartitions state) {
+    Integer last = state.lastLeaders().get(partition.toString());
+    return !PartitionDirectories.unmarked(recovery.host(), facts).isEmpty()
+        && (last == null || !recovery.ownIds().contains(last));
   }
 }
