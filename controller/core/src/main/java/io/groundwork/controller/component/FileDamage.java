@@ -11,6 +11,7 @@ import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -51,36 +52,35 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
     var result = nodeQueries.ask(host, query(unit, directories, DamagedFiles.Occasion.LOG_LOST));
     if (!result.isAnswered()) {
       return Optional.of(
-          Finding.error(
-              host,
-              CHECK,
-              "the logs of " + unit + " were not checked: " + result.why(),
-              "if one is missing, the member would vote without the changes in it",
-              Advice.when(Premise.CAUSE_REMOVED, AdviceStep.again())
-                  .or(
-                      Premise.LOSS_ACCEPTED,
-                      HostTask.RUN_AS_ROOT.on(host, "rm " + note),
-                      AdviceStep.again())));
+          unchecked(host, unit, result.why(), HostTask.RUN_AS_ROOT.on(host, "rm " + note)));
     }
-    List<DamagedFile> files = result.answer().files();
-    return files.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new FileDamage(host, unit, files).finding());
+    return of(host, unit, result.answer()).map(FileDamage::finding);
   }
 
   /**
    * Returns the error about a running ZooKeeper member that has lost a log.
    *
    * @param isNeeded whether the ensemble has no majority without it, and so could not rebuild it
+   * @param ifUnchecked the level of the finding if its logs cannot be searched
    */
   public static Optional<Finding> lostWhileRunning(
-      String host, boolean isNeeded, List<String> directories, NodeQueries nodeQueries) {
+      String host,
+      boolean isNeeded,
+      Level ifUnchecked,
+      List<String> directories,
+      NodeQueries nodeQueries) {
     String unit = QuorumLogs.ZOOKEEPER;
     DamagedFiles.Query query =
         query(unit, directories, DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
+    var result = nodeQueries.ask(host, query);
+    if (!result.isAnswered()) {
+      return Optional.of(
+          unchecked(host, unit, result.why(), HostTask.STOP_UNIT.on(host, unit))
+              .withLevel(ifUnchecked));
+    }
     String why =
         "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back";
-    return find(host, query, nodeQueries)
+    return of(host, unit, result.answer())
         .map(
             damage ->
                 isNeeded
@@ -100,6 +100,16 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
                             AdviceStep.run("rebuild", "--host", host))));
   }
 
+  private static Finding unchecked(String host, String unit, String why, AdviceStep atOwnRisk) {
+    return Finding.error(
+        host,
+        CHECK,
+        "the logs of " + unit + " were not checked: " + why,
+        "if one is missing, the member would vote without the changes in it",
+        Advice.when(Premise.CAUSE_REMOVED, AdviceStep.again())
+            .or(Premise.LOSS_ACCEPTED, atOwnRisk, AdviceStep.again()));
+  }
+
   private static DamagedFiles.Query query(
       String unit, List<String> directories, DamagedFiles.Occasion occasion) {
     return new DamagedFiles.Query(unit, directories, Segments.NONE, null, SEARCH_MILLIS, occasion);
@@ -108,11 +118,13 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
   /** Returns the files that a search finds; nothing if the host does not answer. */
   public static Optional<FileDamage> find(
       String host, DamagedFiles.Query query, NodeQueries nodeQueries) {
-    return nodeQueries
-        .ask(host, query)
-        .optional()
-        .filter(found -> !found.files().isEmpty())
-        .map(found -> new FileDamage(host, query.unit(), found.files()));
+    return nodeQueries.ask(host, query).optional().flatMap(found -> of(host, query.unit(), found));
+  }
+
+  private static Optional<FileDamage> of(String host, String unit, DamagedFiles found) {
+    return found.files().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FileDamage(host, unit, found.files()));
   }
 
   /** Describes a file with a member's id that the facts show to be damaged. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.repair;
 import static io.groundwork.controller.command.repair.LostQuorumFilesTest.loseALog;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
@@ -11,6 +12,7 @@ import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.controller.engine.ActionJournal;
 import io.groundwork.controller.fixture.Damage;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +86,32 @@ class StopWithLostLogTest {
 
     assertThat(five.expect(3, "remove --host node5").problems()).contains("only in memory");
     assertThat(five.running(ZooKeeper.UNIT)).hasSize(5);
+  }
+
+  @Test
+  void aMemberWhoseLogsCannotBeSearchedCompletesNoIntactMajority() {
+    loseALog(cluster.host("node2"));
+    cluster.host("node3").damage = query -> new Answer.Failure("no answer in time", false);
+
+    assertThat(cluster.expect(3, "stop").problems()).contains("were not checked");
+    assertThat(cluster.running(ZooKeeper.UNIT)).hasSize(3);
+
+    cluster.host("node3").damage = query -> DamagedFiles.NONE;
+    cluster.expect(0, "stop");
+  }
+
+  @Test
+  void aMemberWhoseLogsCannotBeSearchedRestartsOnlyAfterAStopByHand() {
+    cluster.host("node3").damage = query -> new Answer.Failure("Permission denied", true);
+
+    assertThat(cluster.execute(List.of("status")).problems()).doesNotContain("were not checked");
+    assertThat(cluster.scenario.events).asString().contains("were not checked");
+    assertThat(cluster.expect(3, "restart --only zookeeper").problems())
+        .contains("were not checked", "stop zookeeper.service on node3");
+
+    cluster.host("node3").stop(ZooKeeper.UNIT);
+    cluster.expect(0, "restart --only zookeeper");
+    assertThat(cluster.running(ZooKeeper.UNIT)).hasSize(3);
   }
 
   private void stopAndRebuild(String name) {

@@ -49,8 +49,12 @@ public record DamageSearch(RunContext context) {
         : Optional.empty();
   }
 
-  /** Returns the error about a running ZooKeeper member that has lost a log. */
+  /** Returns the error about a running ZooKeeper member that has lost a log, or may have. */
   public Optional<Finding> ofRunning(PlanContext hosts, String host, String unit) {
+    return ofRunning(hosts, host, unit, Level.ERROR);
+  }
+
+  Optional<Finding> ofRunning(PlanContext hosts, String host, String unit, Level ifUnchecked) {
     if (!unit.equals(QuorumLogs.ZOOKEEPER)
         || !hosts.facts().getOrDefault(host, Facts.NONE).isListening(unit)) {
       return Optional.empty();
@@ -61,6 +65,7 @@ public record DamageSearch(RunContext context) {
         : FileDamage.lostWhileRunning(
             host,
             !hasMajority(hosts, other -> !other.equals(host)),
+            ifUnchecked,
             directories,
             context.sessionPool());
   }
@@ -72,7 +77,11 @@ public record DamageSearch(RunContext context) {
   public List<Finding> beforeStop(PlanContext hosts, Set<String> stopping, String unit) {
     List<Finding> lost =
         stopping.stream().flatMap(host -> ofRunning(hosts, host, unit).stream()).toList();
-    return !lost.isEmpty() && hasMajority(hosts, host -> ofRunning(hosts, host, unit).isEmpty())
+    Predicate<String> isIntact =
+        host ->
+            !readableDirectories(hosts, host, unit).isEmpty()
+                && ofRunning(hosts, host, unit).isEmpty();
+    return !lost.isEmpty() && hasMajority(hosts, isIntact)
         ? lost.stream().map(each -> each.withLevel(Level.WARNING)).toList()
         : lost;
   }

@@ -78,7 +78,8 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
   }
 
   private List<Finding> lostLog(Host host, String unit) {
-    return new DamageSearch(context).ofRunning(hosts, host.name(), unit).stream().toList();
+    return new DamageSearch(context)
+        .ofRunning(hosts, host.name(), unit, Event.Level.WARNING).stream().toList();
   }
 
   private List<Finding> process(Host host, String unit) {
