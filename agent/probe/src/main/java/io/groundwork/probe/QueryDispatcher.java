@@ -14,6 +14,7 @@ import io.groundwork.probe.login.TicketLogins;
 import io.groundwork.probe.login.TokenLogins;
 import io.groundwork.probe.quorum.MetadataLogEpochs;
 import io.groundwork.probe.quorum.MetadataLogMigration;
+import io.groundwork.probe.zookeeper.MigrationHold;
 import io.groundwork.probe.zookeeper.MigrationZnodes;
 import io.groundwork.probe.zookeeper.ZkDataFiles;
 import io.groundwork.probe.zookeeper.ZkReconfigurer;
@@ -29,6 +30,7 @@ import java.util.Set;
  */
 public final class QueryDispatcher {
   private final ZkSessions sessions = new ZkSessions();
+  private final MigrationHold migrationHold = new MigrationHold();
   private final KafkaAdmins admins = new KafkaAdmins();
   private final QueryTable table = new QueryTable();
 
@@ -56,6 +58,8 @@ public final class QueryDispatcher {
         MigrationQuery.MoveController.class,
         (q, time) ->
             MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.moveController(q.broker())));
+    table.on(MigrationQuery.HoldCopy.class, migrationHold::hold);
+    table.on(MigrationQuery.ReleaseCopy.class, (q, time) -> migrationHold.release());
     table.on(
         MigrationQuery.RaiseEpochs.class,
         (q, time) -> {
@@ -83,6 +87,7 @@ public final class QueryDispatcher {
 
   /** Closes the sessions, so that servers need not wait until they expire. */
   public void close() throws InterruptedException {
+    migrationHold.release();
     sessions.dropAll();
     admins.close();
   }

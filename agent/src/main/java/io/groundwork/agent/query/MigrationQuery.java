@@ -52,6 +52,22 @@ public sealed interface MigrationQuery<A extends Answer> extends NodeQuery<A>, N
       implements MigrationQuery<Answer.Text> {}
 
   /**
+   * Keeps the controllers from copying the metadata, until {@link ReleaseCopy} on the same node or
+   * the end of the run.
+   */
+  record HoldCopy(String connect, String chroot, int timeoutMillis)
+      implements MigrationQuery<Answer.Text> {
+    /**
+     * The controllers wait for every id that is listed here. Brokers look this one up without its
+     * leading zero, find nothing, and ignore it.
+     */
+    public static final String ZNODE = "/brokers/ids/02147483647";
+  }
+
+  /** Ends a {@link HoldCopy}, if there is one. */
+  record ReleaseCopy(int timeoutMillis) implements MigrationQuery<Answer.Text> {}
+
+  /**
    * Raises the partition epochs in ZooKeeper to those in the log of a stopped controller. Nothing
    * changes if a broker is the controller.
    *

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.MetadataSource;
+import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.PartitionSnapshot;
 import io.groundwork.probe.client.QueryDeadline;
@@ -103,7 +104,10 @@ public final class PartitionReader {
         chroot + "/brokers/ids",
         ids -> {
           for (String each : there(ids)) {
-            read(chroot + "/brokers/ids/" + each, () -> registered.add(number(each)));
+            String znode = "/brokers/ids/" + each;
+            if (!znode.equals(MigrationQuery.HoldCopy.ZNODE)) {
+              read(chroot + znode, () -> registered.add(number(each)));
+            }
           }
         });
     String path = chroot + "/controller";

@@ -3,7 +3,12 @@ package io.groundwork.probe.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.BrokerSet;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationQuery;
+import io.groundwork.probe.QueryDispatcher;
 import io.groundwork.probe.client.QueryDeadline;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -154,5 +159,27 @@ class MigrationZnodesTest {
 
     assertThat(others("ours")).isEqualTo(new Answer.Text("/hbase"));
     assertThat(others("theirs")).isInstanceOf(Answer.Failure.class);
+  }
+
+  @Test
+  void aHoldIsNoBrokerAndEndsWithItsReleaseOrItsProbe() throws Exception {
+    QueryDispatcher probe = new QueryDispatcher();
+    var hold = new MigrationQuery.HoldCopy(server.connect(), "/kafka", 30_000);
+    var source = MetadataSource.ofZooKeeper(server.connect(), "/kafka");
+    server.client().delete("/kafka/brokers/topics/orders/partitions", -1);
+    server.client().delete("/kafka/brokers/topics/orders", -1);
+
+    assertThat(List.of(probe.answer(hold), probe.answer(hold)))
+        .hasOnlyElementsOfType(Answer.Text.class);
+    assertThat(exists(MigrationQuery.HoldCopy.ZNODE)).isTrue();
+    assertThat(probe.answer(new KafkaQuery.Assignments(source, BrokerSet.NONE, 30_000)))
+        .isEqualTo(new Answer.AssignedPartitions(List.of(4), List.of()));
+
+    probe.answer(new MigrationQuery.ReleaseCopy(30_000));
+    assertThat(exists(MigrationQuery.HoldCopy.ZNODE)).isFalse();
+
+    assertThat(probe.answer(hold)).isInstanceOf(Answer.Text.class);
+    probe.close();
+    assertThat(exists(MigrationQuery.HoldCopy.ZNODE)).isFalse();
   }
 }

@@ -108,7 +108,7 @@ class RecoverBetweenStagesTest {
     cluster.expect(0, "recover --dry-run");
   }
 
-  private static void listControllers(DamagedCluster cluster) {
+  static void listControllers(DamagedCluster cluster) {
     cluster.inventory.set("/components/kafka/metadata", "migrating");
     for (int i = 1; i <= 3; i++) {
       cluster

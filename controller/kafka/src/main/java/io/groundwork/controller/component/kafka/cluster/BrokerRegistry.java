@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.controller.component.JsonField;
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +40,7 @@ public record BrokerRegistry(Map<Integer, List<String>> endpoints, @Nullable Int
     String ids = "/brokers/ids/";
     for (Map.Entry<String, String> znode : tree.entrySet()) {
       String path = znode.getKey();
-      if (path.startsWith(ids)) {
+      if (path.startsWith(ids) && !path.equals(MigrationQuery.HoldCopy.ZNODE)) {
         endpoints.put(
             Integer.valueOf(path.substring(ids.length())),
             JsonField.values("endpoints", znode.getValue()));

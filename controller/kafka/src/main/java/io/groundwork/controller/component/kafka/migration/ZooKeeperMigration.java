@@ -35,7 +35,7 @@ import java.util.Optional;
  * started with, so a run that was cut short continues with the step that it was in.
  *
  * <p>To {@code migrating}: the brokers get the inventory's version; the controllers start, and the
- * brokers restart to register with them, which starts the copy; the brokers restart without
+ * brokers restart to register with them; the metadata are copied; the brokers restart without
  * ZooKeeper. To {@code kraft}: the controllers restart without ZooKeeper. Back to {@code
  * zookeeper}: the brokers restart with ZooKeeper; the controllers stop and hand over; the brokers
  * restart without them.
@@ -149,9 +149,16 @@ public final class ZooKeeperMigration {
       }
       start.addAll(controllerPhases());
       List<Phase> phases = new ArrayList<>(List.of(gates(reached(Point.PREPARED))));
-      phases.addAll(
-          restart(brokers.in(MetadataStage.BRIDGED, records.ensemble().ledBy(controllers))));
-      phases.add(gates(reached(Point.COPIED)));
+      Brokers bridged = brokers.in(MetadataStage.BRIDGED, records.ensemble().ledBy(controllers));
+      // A single broker changes no ISR. A copy that may have begun must be free to begin again.
+      if (brokers.all().size() == 1 || state.hasOnlyBridgedBrokers()) {
+        phases.addAll(restart(bridged));
+        phases.add(gates(reached(Point.COPIED)));
+      } else {
+        phases.addAll(
+            new HeldCopy(bridged, records.ensemble())
+                .around(restart(bridged), reached(Point.COPIED)));
+      }
       steps.add(
           compared.restarting(
               "the controllers start, the brokers register with them, and the metadata are copied",
