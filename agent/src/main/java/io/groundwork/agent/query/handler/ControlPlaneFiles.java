@@ -5,6 +5,7 @@ import io.groundwork.agent.query.EtcdAnswer.NodeFile;
 import io.groundwork.agent.resource.KubernetesMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -48,9 +49,9 @@ record ControlPlaneFiles(Path root) {
   EtcdAnswer.NodeFiles read() throws IOException {
     List<NodeFile> files = new ArrayList<>();
     long bytes = 0;
-    for (String path : paths()) {
+    for (String path : paths(FileVisitOption.FOLLOW_LINKS)) {
       Path file = at(path);
-      if (Files.isSymbolicLink(file)) {
+      if (staysLink(path)) {
         files.add(new NodeFile(path, 0, "", Files.readSymbolicLink(file).toString()));
       } else if (Files.isRegularFile(file)) {
         bytes += Files.size(file);
@@ -74,12 +75,22 @@ record ControlPlaneFiles(Path root) {
     return new EtcdAnswer.NodeFiles(files);
   }
 
-  private List<String> paths() throws IOException {
+  /**
+   * The kubelet renews its certificate only if the current one is a link. Any other link is saved
+   * with what it points to, which a new system lacks.
+   */
+  private boolean staysLink(String path) {
+    return Files.isSymbolicLink(at(path))
+        && (path.endsWith("current.pem") || !Files.exists(at(path)));
+  }
+
+  private List<String> paths(FileVisitOption... options) throws IOException {
     List<String> paths = new ArrayList<>();
     for (String folder : List.of(KUBERNETES, KUBELET, KUBELET + "pki/")) {
       if (Files.isDirectory(at(folder))) {
         Path real = at(folder).toRealPath();
-        try (Stream<Path> all = Files.walk(real, folder.equals(KUBELET) ? 1 : Integer.MAX_VALUE)) {
+        try (Stream<Path> all =
+            Files.walk(real, folder.equals(KUBELET) ? 1 : Integer.MAX_VALUE, options)) {
           all.map(each -> folder + real.relativize(each))
               .filter(path -> SAVED.matcher(path).matches() && !path.startsWith(COPIES))
               .forEach(paths::add);

@@ -102,6 +102,20 @@ class EtcdQueriesTest {
             "/var/lib/kubelet/pki/current.pem");
   }
 
+  @Test
+  void keysBehindLinksAreSavedThemselves() throws IOException {
+    write("/vault/pki/ca.key", "authority");
+    write("/vault/admin.conf", "administrator");
+    Files.createSymbolicLink(at("/etc/kubernetes/pki"), at("/vault/pki"));
+    Files.createSymbolicLink(at("/etc/kubernetes/admin.conf"), at("/vault/admin.conf"));
+
+    EtcdAnswer.NodeFiles saved = new EtcdAnswer.NodeFiles(files());
+
+    assertThat(saved.text("/etc/kubernetes/pki/ca.key")).isEqualTo("authority");
+    assertThat(saved.text("/etc/kubernetes/admin.conf")).isEqualTo("administrator");
+    assertThat(saved.files()).map(EtcdAnswer.NodeFile::link).containsOnly("", "1.pem");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"etcdutl", "etcdctl"})
   void aMissingImageIsPulledAndItsOwnToolRuns(String tool) {
