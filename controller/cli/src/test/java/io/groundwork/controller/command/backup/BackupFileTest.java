@@ -274,6 +274,8 @@ class BackupFileTest {
     write(with(newKafka(group), null));
 
     assertThat(file().read().kafka().groups()).containsExactly(group);
+    var frozen = new BackupFile(FROZEN.resolveSibling("epochs.tar.gpg"), SampleBackup.PASSPHRASE);
+    assertThat(frozen.read().kafka().groups()).containsExactly(group);
   }
 
   @Test
