@@ -27,6 +27,9 @@ A name for rpm: the files came with Debian's packages when the root image was ma
 %name_of setup 2.13
 %name_of basesystem 11
 %name_of glibc 2.36 libc.so.6()(64bit)
+%name_of libgcc 12.2 libgcc_s.so.1()(64bit)
+%name_of libstdc++ 12.2 libstdc++.so.6()(64bit)
+%name_of zlib 1.2.13 libz.so.1()(64bit)
 %name_of bash 5.2 /bin/sh
 %name_of coreutils 9.1 /usr/bin/env
 %name_of util-linux 2.38 /usr/bin/mount
@@ -38,6 +41,9 @@ A name for rpm: the files came with Debian's packages when the root image was ma
 %name_of iptables-nft 1.8.9 iptables
 %name_of sudo 1.9.13 /usr/bin/sudo
 %name_of openssh-server 9.2 /usr/sbin/sshd
+%name_of gawk 5.1 /usr/bin/awk
+%name_of grep 3.8 /usr/bin/grep
+%name_of sed 4.9 /usr/bin/sed
 %name_of gzip 1.12 /usr/bin/gzip
 %name_of xz 5.4 /usr/bin/xz
 %name_of python3 3.11 /usr/bin/python3

@@ -138,8 +138,7 @@ class PackagesIT {
     lab.asRoot("node1", "dpkg -r groundwork >&2; [ ! -e /usr/lib/groundwork ]");
 
     copy(release, ".rpm", lab.directory().resolve("nodes/node2/root/srv"));
-    // The packages that it requires have other names in this imitation of CentOS.
-    lab.asRoot("node2", "rpm -i --nodeps /srv/*.rpm >&2");
+    lab.asRoot("node2", "rpm -i /srv/*.rpm >&2");
     assertThat(lab.asRoot("node2", "groundwork --version")).isEqualTo(version);
     lab.asRoot("node2", "rpm -e groundwork >&2; [ ! -e /usr/lib/groundwork ]; rm /srv/*.rpm");
   }
