@@ -7,7 +7,7 @@ import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.topics.KafkaLayouts;
+import io.groundwork.probe.topics.RunningBrokers;
 import io.groundwork.probe.topics.TopicMinimums;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -213,13 +213,13 @@ public final class OwnThrottles {
 
   /** Returns the rates that are set for each running broker, by its id. */
   private Map<Integer, List<ConfigEntry>> rates() throws UnansweredException, InterruptedException {
-    List<String> ids = KafkaLayouts.brokers(admin, deadline).stream().map(String::valueOf).toList();
     Map<Integer, List<ConfigEntry>> rates = new TreeMap<>();
-    describe(ids)
+    new RunningBrokers(admin, deadline)
+        .settings()
         .forEach(
             (id, config) ->
                 rates.put(
-                    Integer.valueOf(id),
+                    id,
                     config.entries().stream()
                         .filter(entry -> ThrottleRates.RATES.contains(entry.name()))
                         .filter(entry -> entry.source() != ConfigSource.DEFAULT_CONFIG)
@@ -261,18 +261,5 @@ public final class OwnThrottles {
   private static ThrottledReplicas list(Config topic, String name) {
     ConfigEntry entry = topic.get(name);
     return ThrottledReplicas.parse(entry == null || entry.value() == null ? "" : entry.value());
-  }
-
-  /** Returns the configurations of brokers by their ids. */
-  private Map<String, Config> describe(List<String> ids)
-      throws UnansweredException, InterruptedException {
-    List<ConfigResource> resources =
-        ids.stream().map(id -> new ConfigResource(ConfigResource.Type.BROKER, id)).toList();
-    Map<String, Config> configs = new HashMap<>();
-    for (var each : admin.describeConfigs(resources).values().entrySet()) {
-      String what = "reading the throttles of " + each.getKey().name();
-      configs.put(each.getKey().name(), AdminFutures.get(each.getValue(), what, deadline));
-    }
-    return configs;
   }
 }

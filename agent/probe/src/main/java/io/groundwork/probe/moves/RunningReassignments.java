@@ -4,15 +4,12 @@ import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
-import io.groundwork.probe.topics.KafkaLayouts;
-import java.util.ArrayList;
-import java.util.List;
+import io.groundwork.probe.topics.RunningBrokers;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 
 /** Reads which partitions are being reassigned, and how fast the brokers may copy them. */
 public final class RunningReassignments {
@@ -40,19 +37,14 @@ public final class RunningReassignments {
 
   private static OptionalLong throttle(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
-    List<ConfigResource> brokers = new ArrayList<>();
-    for (Integer id : KafkaLayouts.brokers(admin, deadline)) {
-      brokers.add(new ConfigResource(ConfigResource.Type.BROKER, id.toString()));
-    }
-    return AdminFutures.get(admin.describeConfigs(brokers).all(), "reading throttles", deadline)
-        .values()
-        .stream()
-        .flatMap(config -> config.entries().stream())
-        .filter(
-            entry ->
-                ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
-        .mapToLong(entry -> Long.parseLong(entry.value().strip()))
-        .filter(rate -> rate != Long.MAX_VALUE)
-        .min();
+    return new RunningBrokers(admin, deadline)
+        .settings().values().stream()
+            .flatMap(config -> config.entries().stream())
+            .filter(
+                entry ->
+                    ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
+            .mapToLong(entry -> Long.parseLong(entry.value().strip()))
+            .filter(rate -> rate != Long.MAX_VALUE)
+            .min();
   }
 }

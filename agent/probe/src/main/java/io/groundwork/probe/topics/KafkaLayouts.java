@@ -11,6 +11,7 @@ import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,8 +41,14 @@ public final class KafkaLayouts {
   public static Answer.Layout read(KafkaQuery.Layout query, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     String all = String.join(",", query.brokers().values());
-    try (Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline))) {
-      return new KafkaLayouts(admin, deadline).read(query);
+    try {
+      Admin admin = AdminBootstrap.admin(KafkaClientProperties.admin(all, deadline));
+      try {
+        return new KafkaLayouts(admin, deadline).read(query);
+      } finally {
+        // A request to a fenced broker may still be open.
+        admin.close(Duration.ZERO);
+      }
     } catch (KafkaException e) {
       throw new UnansweredException(ClientErrors.describe(e), false);
     }
@@ -51,7 +58,7 @@ public final class KafkaLayouts {
   public Answer.Layout read(KafkaQuery.Layout query)
       throws UnansweredException, InterruptedException {
     AdminPages pages = new AdminPages(admin, deadline);
-    Collection<Integer> ids = brokers(admin, deadline);
+    Collection<Integer> ids = new RunningBrokers(admin, deadline).settings().keySet();
     Set<String> topics = pages.topicNames();
     if (!query.topics().isEmpty()) {
       topics.retainAll(new HashSet<>(query.topics()));
@@ -87,7 +94,7 @@ public final class KafkaLayouts {
     return new Answer.Layout(List.copyOf(ids), layouts);
   }
 
-  /** Returns the ids of the running brokers in order. */
+  /** Returns the ids of the brokers that the cluster lists, in order. */
   public static Collection<Integer> brokers(Admin admin, QueryDeadline deadline)
       throws UnansweredException, InterruptedException {
     Collection<Integer> ids = new TreeSet<>();

@@ -1,17 +1,15 @@
 package io.groundwork.probe.topics;
 
-import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
-import org.apache.kafka.common.config.ConfigResource;
 
 /** Reads the effective min.insync.replicas of topics from the brokers. */
 public final class TopicMinimums {
@@ -54,15 +52,10 @@ public final class TopicMinimums {
 
   private int highest(Collection<Integer> brokers)
       throws UnansweredException, InterruptedException {
-    List<ConfigResource> resources =
-        brokers.stream()
-            .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id.toString()))
-            .toList();
     QueryDeadline soon = deadline.atMost(BROKER_MILLIS);
     int highest = 1;
-    for (var each : admin.describeConfigs(resources).values().entrySet()) {
-      String what = "reading the configuration of broker " + each.getKey().name();
-      ConfigEntry entry = AdminFutures.get(each.getValue(), what, soon).get(SETTING);
+    for (Config each : new RunningBrokers(admin, deadline).settings(brokers, soon).values()) {
+      ConfigEntry entry = each.get(SETTING);
       highest = entry == null ? highest : Math.max(highest, number(entry));
     }
     return highest;
