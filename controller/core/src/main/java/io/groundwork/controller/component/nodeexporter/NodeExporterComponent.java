@@ -194,7 +194,7 @@ public final class NodeExporterComponent implements Component {
   /** Returns the arguments that serve systemd's count of restarts. Repeating one is an error. */
   private static List<String> crashCount(Host host) {
     List<String> own = of(host).arguments();
-    if (of(host).version().number(0) < 1
+    if (!of(host).version().atLeast("1.1")
         || own.stream().anyMatch(each -> each.contains("collector.systemd"))) {
       return List.of();
     }

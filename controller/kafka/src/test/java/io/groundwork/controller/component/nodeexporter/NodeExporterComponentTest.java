@@ -59,6 +59,12 @@ class NodeExporterComponentTest {
   }
 
   @Test
+  void aReleaseWithoutTheFilterOfUnitsDoesNotGetIt() {
+    cluster.set("/components/node-exporter/version", "1.0.1");
+    assertThat(unit()).contains("/1.0.1/").doesNotContain("--collector.systemd");
+  }
+
+  @Test
   void argumentsReachTheProgramAsWritten() {
     cluster.set(
         "/components/node-exporter/arguments",
