@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.agent.takeover.DataPlace;
+import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.baseline.DataDisks;
@@ -26,6 +28,11 @@ import java.util.stream.Stream;
 record StoppedBrokers(Brokers brokers, PlanContext planContext) {
   /** Checks whether a broker waits for {@link BrokerDataPresent} before it starts. */
   boolean needsGate(Broker broker) {
+    FormerMember former = broker.process().facts().pendingTakeover(Broker.UNIT);
+    if (former != null && former.data().stream().anyMatch(DataPlace::moves)) {
+      // The data may still be at their former place, which the facts show and the gate does not.
+      return broker.logDirectories().lacksData();
+    }
     if (!brokers.metadataStore().needsBroker()
         || brokers.all().stream()
             .anyMatch(each -> each.id() != broker.id() && each.process().isServing())) {
