@@ -10,7 +10,9 @@ import io.groundwork.agent.resource.Service.ServiceStopped;
 import io.groundwork.controller.command.RestartCommand;
 import io.groundwork.controller.command.StartCommand;
 import io.groundwork.controller.command.StopCommand;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.report.ComponentChange;
 import io.groundwork.controller.report.Event;
@@ -19,6 +21,7 @@ import io.groundwork.controller.report.Report.HostStates;
 import io.groundwork.controller.report.ResultEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,32 @@ class ServicePhasesTest {
         .extracting(Event.Note::component, Event.Note::text)
         .allMatch(note -> note.toString().contains("stops on a, c first, then on b"))
         .hasSize(2);
+  }
+
+  @Test
+  void aSlowStopIsAnnounced() {
+    RollingRestartPolicy slow =
+        new RollingRestartPolicy() {
+          @Override
+          public List<String> restartOrder(List<String> hosts, NodeQueries nodeQueries) {
+            return hosts;
+          }
+
+          @Override
+          public Optional<String> stopDelay(List<String> hosts) {
+            return Optional.of("it waits for its quorum");
+          }
+        };
+    scenario.host("d", "voter");
+    FakeComponent voter = scenario.component("voter", "voter");
+    scenario.phase(voter, "Start", false, slow, List.of(), service("voter", "/etc/voter"));
+    scenario.differs("voter", new ServiceStopped("voter.service"), "running");
+
+    scenario.run(new StopCommand());
+
+    assertThat(scenario.events(Event.Note.class))
+        .extracting(Event.Note::text)
+        .contains("it waits for its quorum");
   }
 
   private void runDry(Operation command) {

@@ -38,6 +38,11 @@ public interface RollingRestartPolicy {
     return List.of(order.get(order.size() - 1));
   }
 
+  /** Returns why it can take minutes to stop the members that run; empty if it cannot. */
+  default Optional<String> stopDelay(List<String> hosts) {
+    return Optional.empty();
+  }
+
   /** Returns which members may restart together; null if they restart one at a time. */
   default @Nullable GroupRestartPolicy groups() {
     return null;

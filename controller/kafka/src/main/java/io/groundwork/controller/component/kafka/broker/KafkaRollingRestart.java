@@ -134,6 +134,13 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
     return voters.isEmpty() ? RollingRestartPolicy.super.lastToStop(order) : voters;
   }
 
+  @Override
+  public Optional<String> stopDelay(List<String> hosts) {
+    return hosts.stream().anyMatch(host -> brokers.brokerOn(host).settings().combined())
+        ? Optional.of("a broker that outlives the quorum waits five minutes before it shuts down")
+        : Optional.empty();
+  }
+
   private Optional<CombinedControllers> combined() {
     return CombinedControllers.of(planContext);
   }

@@ -130,6 +130,16 @@ class CombinedControllersTest {
   }
 
   @Test
+  void onlyTheStopOfVotersAnnouncesTheWaitForTheQuorum() {
+    addBroker();
+    cluster.set("/hosts/node4/kafka/combined", "false");
+    var policy = cluster.rollingRestartPolicy(BROKER);
+
+    assertThat(policy.stopDelay(List.of("node4", "node1")).orElseThrow()).contains("five minutes");
+    assertThat(policy.stopDelay(List.of("node4"))).isEmpty();
+  }
+
+  @Test
   void aVoterThatHasLostItsQuorumIsNotKilledWhileKafkaWaitsForIt() {
     addBroker();
     cluster.set("/hosts/node4/kafka/combined", "false");
