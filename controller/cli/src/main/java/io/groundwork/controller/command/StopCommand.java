@@ -192,7 +192,9 @@ public final class StopCommand extends HostCommand {
             + "; starts again at boot, or with 'groundwork start'";
     context.note(null, part.phase().component(), text);
     if (part.stopsEverywhere()) {
-      policy.stopDelay(order).ifPresent(why -> context.note(null, part.phase().component(), why));
+      policy
+          .stopDelayReason(order)
+          .ifPresent(why -> context.note(null, part.phase().component(), why));
     }
     if (dryRun) {
       order.forEach(host -> ClusterPlan.reportServices(context, part.phase(), host));

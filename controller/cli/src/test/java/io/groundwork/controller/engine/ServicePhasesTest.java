@@ -144,7 +144,7 @@ class ServicePhasesTest {
           }
 
           @Override
-          public Optional<String> stopDelay(List<String> hosts) {
+          public Optional<String> stopDelayReason(List<String> hosts) {
             return Optional.of("it waits for its quorum");
           }
         };

@@ -39,7 +39,7 @@ public interface RollingRestartPolicy {
   }
 
   /** Returns why it can take minutes to stop the members that run; empty if it cannot. */
-  default Optional<String> stopDelay(List<String> hosts) {
+  default Optional<String> stopDelayReason(List<String> hosts) {
     return Optional.empty();
   }
 

@@ -135,7 +135,7 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
   }
 
   @Override
-  public Optional<String> stopDelay(List<String> hosts) {
+  public Optional<String> stopDelayReason(List<String> hosts) {
     return hosts.stream().anyMatch(host -> brokers.brokerOn(host).settings().combined())
         ? Optional.of("a broker that outlives the quorum waits five minutes before it shuts down")
         : Optional.empty();

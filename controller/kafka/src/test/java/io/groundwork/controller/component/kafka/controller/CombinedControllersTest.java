@@ -135,8 +135,9 @@ class CombinedControllersTest {
     cluster.set("/hosts/node4/kafka/combined", "false");
     var policy = cluster.rollingRestartPolicy(BROKER);
 
-    assertThat(policy.stopDelay(List.of("node4", "node1")).orElseThrow()).contains("five minutes");
-    assertThat(policy.stopDelay(List.of("node4"))).isEmpty();
+    assertThat(policy.stopDelayReason(List.of("node4", "node1")).orElseThrow())
+        .contains("five minutes");
+    assertThat(policy.stopDelayReason(List.of("node4"))).isEmpty();
   }
 
   @Test
