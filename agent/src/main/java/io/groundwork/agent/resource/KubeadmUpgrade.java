@@ -40,7 +40,14 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
   private static final Pattern SLOW_JOB =
       Pattern.compile("\\[ERROR CreateJob].* did not complete in ");
 
-  private static final int SLOW_JOB_ATTEMPTS = 6;
+  /**
+   * The API server is silent while its etcd restarts, which can outlast kubeadm's patience. The
+   * path tells it from a silent registry.
+   */
+  private static final Pattern SILENT_API =
+      Pattern.compile("\"https://[^/\"]+/apis?/[^\"]*\": [^;]*Client\\.Timeout exceeded");
+
+  private static final int ATTEMPTS = 6;
 
   public KubeadmUpgrade {
     ignored = List.copyOf(ignored);
@@ -63,7 +70,7 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    boolean isContinued = node.stat(UpgradeRecord.PATH) != null;
+    boolean hasBegun = node.stat(UpgradeRecord.PATH) != null;
     new UpgradeRecord(from, to, Milestone.STARTED).write(node);
     List<String> command = new ArrayList<>(List.of("kubeadm", "upgrade"));
     command.addAll(isFirst ? List.of("apply", "v" + to, "--yes") : List.of("node"));
@@ -71,11 +78,12 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       command.add("--ignore-preflight-errors=" + String.join(",", ignored));
     }
     CommandResult result = node.run(LIMIT, command);
-    for (int attempts = 1; attempts < SLOW_JOB_ATTEMPTS && failedOnSlowJob(result); attempts++) {
+    for (int attempts = 1; attempts < ATTEMPTS && failedOnSlowServer(result); attempts++) {
+      hasBegun |= !NOTHING_CHANGED.matcher(result.output()).find();
       result = node.run(LIMIT, command);
     }
     if (!result.ok()) {
-      if (!isContinued && NOTHING_CHANGED.matcher(result.output()).find()) {
+      if (!hasBegun && NOTHING_CHANGED.matcher(result.output()).find()) {
         // The inventory may return to the former version.
         node.delete(UpgradeRecord.PATH);
       }
@@ -86,7 +94,9 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
     new UpgradeRecord(from, to, Milestone.CONFIGURED).write(node);
   }
 
-  private static boolean failedOnSlowJob(CommandResult result) {
-    return !result.ok() && SLOW_JOB.matcher(result.output()).find();
+  private static boolean failedOnSlowServer(CommandResult result) {
+    return !result.ok()
+        && (SLOW_JOB.matcher(result.output()).find()
+            || SILENT_API.matcher(KubeadmOutput.errors(result.output())).find());
   }
 }
