@@ -41,8 +41,8 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       Pattern.compile("\\[ERROR CreateJob].* did not complete in ");
 
   /**
-   * The API server is silent while its etcd restarts, which can outlast kubeadm's patience. The
-   * path tells it from a silent registry.
+   * Matches a request to the API server that timed out, as happens while its etcd restarts. The
+   * URL's path excludes requests to an image registry.
    */
   private static final Pattern SILENT_API =
       Pattern.compile("\"https://[^/\"]+/apis?/[^\"]*\": [^;]*Client\\.Timeout exceeded");
