@@ -7,6 +7,8 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
+import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,13 +43,14 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
       Pattern.compile("\\[ERROR CreateJob].* did not complete in ");
 
   /**
-   * Matches a request to the API server that timed out, as happens while its etcd restarts. The
-   * URL's path excludes requests to an image registry.
+   * If etcd has its new version already, kubeadm restarts it for its certificates, but does not
+   * wait for that. It then fails like this if the API server is silent for a minute.
    */
-  private static final Pattern SILENT_API =
-      Pattern.compile("\"https://[^/\"]+/apis?/[^\"]*\": [^;]*Client\\.Timeout exceeded");
+  private static final String ETCD_RESTARTS = "fatal error creating etcd client";
 
-  private static final int ATTEMPTS = 6;
+  private static final Duration ETCD_LIMIT = Duration.ofMinutes(5);
+  private static final Duration KUBECTL_LIMIT = Duration.ofMinutes(1);
+  private static final int SLOW_JOB_ATTEMPTS = 6;
 
   public KubeadmUpgrade {
     ignored = List.copyOf(ignored);
@@ -77,10 +80,11 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
     if (!ignored.isEmpty()) {
       command.add("--ignore-preflight-errors=" + String.join(",", ignored));
     }
-    CommandResult result = node.run(LIMIT, command);
-    for (int attempts = 1; attempts < ATTEMPTS && failedOnSlowServer(result); attempts++) {
-      hasBegun |= !NOTHING_CHANGED.matcher(result.output()).find();
-      result = node.run(LIMIT, command);
+    CommandResult result = run(node, command);
+    if (!result.ok() && result.output().contains(ETCD_RESTARTS) && awaitApiServer(node)) {
+      hasBegun = true;
+      command.add("--etcd-upgrade=false");
+      result = run(node, command);
     }
     if (!result.ok()) {
       if (!hasBegun && NOTHING_CHANGED.matcher(result.output()).find()) {
@@ -94,9 +98,20 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
     new UpgradeRecord(from, to, Milestone.CONFIGURED).write(node);
   }
 
-  private static boolean failedOnSlowServer(CommandResult result) {
-    return !result.ok()
-        && (SLOW_JOB.matcher(result.output()).find()
-            || SILENT_API.matcher(KubeadmOutput.errors(result.output())).find());
+  private static CommandResult run(Node node, List<String> command) throws IOException {
+    CommandResult result = node.run(LIMIT, command);
+    for (int attempts = 1; attempts < SLOW_JOB_ATTEMPTS && failedOnSlowJob(result); attempts++) {
+      result = node.run(LIMIT, command);
+    }
+    return result;
+  }
+
+  private static boolean failedOnSlowJob(CommandResult result) {
+    return !result.ok() && SLOW_JOB.matcher(result.output()).find();
+  }
+
+  private static boolean awaitApiServer(Node node) throws IOException {
+    List<String> ready = Kubectl.command("get", "--raw=/readyz", "--request-timeout=10s");
+    return Polling.until(ETCD_LIMIT, () -> node.run(KUBECTL_LIMIT, ready).ok());
   }
 }
