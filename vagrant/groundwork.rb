@@ -131,6 +131,7 @@ module Groundwork
     end
 
     def run
+      release_machines
       machines = running_machines
       absent = names - machines.map(&:name)
       if absent.any?
@@ -144,6 +145,14 @@ module Groundwork
       @ui.error(e.message)
       @env.ui.machine("error-exit", e.class.to_s, e.message)
       exit e.status_code
+    end
+
+    # After a boot, Vagrant kills the thread that watched the machine's state, even while that holds the machine's lock.
+    # This releases only the locks of this process.
+    def release_machines
+      @env.machine_index.each { |entry| @env.machine_index.release(entry) }
+      # Closes a lock file that the thread had not yet put into the index.
+      GC.start
     end
 
     # A machine from before these triggers, or from --no-provision, lacks this file. It may hold a cluster of another inventory.

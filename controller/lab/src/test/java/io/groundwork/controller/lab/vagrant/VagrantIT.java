@@ -238,6 +238,22 @@ class VagrantIT {
   }
 
   @Test
+  void aMachineThatVagrantHasLeftLockedIsInstalled() throws IOException {
+    Files.writeString(
+        sandbox.root().resolve("vagrant.d/Vagrantfile"),
+        """
+        Vagrant.configure("2") do |config|
+          config.trigger.after(:up) do |trigger|
+            trigger.ruby { |env, machine| at_exit { puts "locked #{env.machine_index.get(machine.index_uuid).name}" } }
+          end
+        end
+        """);
+
+    assertThat(sandbox.run(0, "GROUNDWORK_NODES=1 " + UP))
+        .containsSubsequence("locked node1", INSTALL, "192.168.56.11:9092");
+  }
+
+  @Test
   void aRecordOfFormatOneIsReadAndANewerOneIsNamed() throws IOException {
     sandbox.run(
         0, "mkdir -p .vagrant/machines/node1/lxc && echo gone >.vagrant/machines/node1/lxc/id");
