@@ -12,7 +12,10 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.fixture.ConditionBuilder;
+import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -76,6 +79,16 @@ class EncryptionSwitchTest {
         .containsExactly("CERTIFICATE", "SCRAM");
     assertThat(listeners(cluster.phases(Kafka4Install.CONTROLLER), CONTROLLER))
         .containsExactly("CONTROLLER_TLS");
+  }
+
+  @Test
+  void encryptedControllersGetTimeForTheFirstHandshake() {
+    PlanContextBuilder cluster = secure(PlanContextBuilder.kafka4(), "required");
+    FakeQuorum quorum = FakeQuorum.of(3000, 3001, 3002);
+
+    new ActiveController(Controllers.of(cluster.planContext()).orElseThrow()).check(quorum);
+
+    assertThat(quorum.queries()).extracting(query -> query.timeoutMillis()).containsExactly(8000);
   }
 
   @Test

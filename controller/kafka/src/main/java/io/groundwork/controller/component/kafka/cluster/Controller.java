@@ -40,6 +40,12 @@ public record Controller(
     return kept == null ? listeners.reachedControllerName() : kept.bound().name();
   }
 
+  /** Checks whether Groundwork reaches it without encryption and without a login. */
+  boolean isReachedInPlainText() {
+    ControllerListener kept = Controllers.keptListener(host);
+    return (kept == null ? listeners.scheme() : kept.scheme()).isEmpty();
+  }
+
   /** Returns the port at which Groundwork reaches the controller. */
   public int port() {
     return listeners.controllerPort(host, settings.port());

@@ -40,6 +40,11 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   public static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
   public static final String VOTERS = "controller.quorum.voters";
 
+  private static final int QUORUM_MILLIS = 4000;
+
+  /** The first handshake of a Java process takes seconds on a busy host. */
+  private static final int HANDSHAKE_MILLIS = 4000;
+
   private static final Function<PlanContext, Optional<Controllers>> READ = Controllers::read;
 
   /**
@@ -193,6 +198,12 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   }
 
   /** Reads the state of the quorum. */
+  public QueryResult<Answer.Quorum> quorum(NodeQueries nodeQueries) {
+    boolean isPlain = all.stream().allMatch(Controller::isReachedInPlainText);
+    return quorum(QUORUM_MILLIS + (isPlain ? 0 : HANDSHAKE_MILLIS), nodeQueries);
+  }
+
+  /** Reads it within another time limit. */
   public QueryResult<Answer.Quorum> quorum(int millis, NodeQueries nodeQueries) {
     return nodeQueries.ask(
         queryHost(),

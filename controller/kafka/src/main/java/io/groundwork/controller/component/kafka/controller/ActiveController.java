@@ -36,8 +36,7 @@ public record ActiveController(Controllers controllers) implements ControllerGat
 
   /** Returns the host of the active controller's own process; null if none is known. */
   public @Nullable String activeHost(NodeQueries nodeQueries) {
-    int leader =
-        controllers.quorum(QUORUM_MILLIS, nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
+    int leader = controllers.quorum(nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
     return controllers.separate().stream()
         .filter(each -> leader == each.id())
         .map(Controller::name)

@@ -15,7 +15,6 @@ import java.util.function.Function;
 
 /** Common defaults for the read-only gates of the controllers. */
 interface ControllerGate extends Gate {
-  int QUORUM_MILLIS = 4000;
 
   /**
    * A controller that had the newest metadata within this time has caught up. An idle controller
@@ -50,7 +49,7 @@ interface ControllerGate extends Gate {
   /** Reads the state of the controllers and evaluates it. All gates send the same query. */
   static Verdict evaluate(
       Controllers controllers, NodeQueries nodeQueries, Function<Answer.Quorum, Verdict> judge) {
-    QueryResult<Answer.Quorum> quorum = controllers.quorum(QUORUM_MILLIS, nodeQueries);
+    QueryResult<Answer.Quorum> quorum = controllers.quorum(nodeQueries);
     return quorum.isAnswered()
         ? judge.apply(quorum.answer())
         : new AbsentControllers(controllers).explain(Verdict.closed(quorum), nodeQueries);

@@ -62,7 +62,7 @@ public record ControllerRecovery(Host host, @Nullable Controllers others, Metada
     if (known || others == null) {
       return host;
     }
-    QueryResult<Answer.Quorum> quorum = others.quorum(ControllerGate.QUORUM_MILLIS, nodeQueries);
+    QueryResult<Answer.Quorum> quorum = others.quorum(nodeQueries);
     for (QuorumMember voter : quorum.map(Answer.Quorum::voters).orElse(List.of())) {
       if (Controllers.isAt(voter.endpoint(), host)) {
         return MemberIds.withId(host, Controllers.NAME, voter.id());

@@ -41,9 +41,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
 
   /** Returns the id of the active controller; -1 if there is none or it is unknown. */
   int activeController(NodeQueries nodeQueries) {
-    return controllers
-        .quorum(ControllerGate.QUORUM_MILLIS, nodeQueries)
-        .mapOrElse(Answer.Quorum::leader, -1);
+    return controllers.quorum(nodeQueries).mapOrElse(Answer.Quorum::leader, -1);
   }
 
   @Override
@@ -187,8 +185,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     if (controllers.reachable().stream().noneMatch(c -> c.process().isListening())) {
       return false;
     }
-    Answer.Quorum quorum =
-        controllers.quorum(ControllerGate.QUORUM_MILLIS, nodeQueries).optional().orElse(null);
+    Answer.Quorum quorum = controllers.quorum(nodeQueries).optional().orElse(null);
     if (quorum == null) {
       return false;
     }

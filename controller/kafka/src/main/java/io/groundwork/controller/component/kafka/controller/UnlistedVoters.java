@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /** Finds the voters that the inventory has lost: their host, their role, or their id. */
 public record UnlistedVoters(Controllers controllers) implements DeferredCheck {
-  private static final int QUORUM_MILLIS = 4000;
 
   void review(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
     if (canDiffer(planContext) && isRunning()) {
@@ -56,7 +55,7 @@ public record UnlistedVoters(Controllers controllers) implements DeferredCheck {
 
   @Override
   public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
-    return compare(controllers.quorum(QUORUM_MILLIS, nodeQueries).orThrow());
+    return compare(controllers.quorum(nodeQueries).orThrow());
   }
 
   private List<Finding> compare(Answer.Quorum quorum) {

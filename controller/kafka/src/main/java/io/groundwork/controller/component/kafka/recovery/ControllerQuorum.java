@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ControllerQuorum(PlanContext hosts, Controllers controllers) implements MetadataQuorum {
   private static final int READ_MILLIS = 120_000;
-  private static final int QUORUM_MILLIS = 4000;
 
   @Override
   public String name() {
@@ -88,7 +87,7 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
     long running =
         controllers.reachable().stream().filter(each -> each.process().isListening()).count();
     return running > controllers.all().size() / 2
-        && controllers.quorum(QUORUM_MILLIS, nodeQueries).matches(each -> each.leader() >= 0);
+        && controllers.quorum(nodeQueries).matches(each -> each.leader() >= 0);
   }
 
   @Override

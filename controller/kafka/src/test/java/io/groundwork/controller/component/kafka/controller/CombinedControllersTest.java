@@ -83,8 +83,7 @@ class CombinedControllersTest {
         .isEqualTo(new Pass("controller 2 is active, voters: [1, 2, 3]"));
     assertThat(quorum.queries())
         .containsOnly(
-            new KafkaQuery.StaticQuorum(
-                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.QUORUM_MILLIS));
+            new KafkaQuery.StaticQuorum("10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", 4000));
     assertThat(cluster.gates(BROKER)).extracting(Gate::component).containsOnly(BROKER);
     assertThat(cluster.gates(BROKER))
         .flatExtracting(Gate::suspects)

@@ -62,8 +62,7 @@ class ControllerGatesTest {
         .allSatisfy(gate -> assertThat(gate.probeHosts()).isSubsetOf("node1"));
     assertThat(quorum.queries())
         .containsOnly(
-            new KafkaQuery.Quorum(
-                "10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", ControllerGate.QUORUM_MILLIS));
+            new KafkaQuery.Quorum("10.77.0.11:9093,10.77.0.12:9093,10.77.0.13:9093", 4000));
   }
 
   @Test
