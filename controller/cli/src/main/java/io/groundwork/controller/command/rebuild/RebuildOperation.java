@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.command.execution.NamedHost;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberRecovery;
@@ -20,7 +21,6 @@ import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
@@ -76,7 +76,7 @@ public final class RebuildOperation implements Operation {
   @Override
   public void run(RunContext context) {
     Inventory all = context.runInputs().inventory();
-    Host host = named(all);
+    Host host = NamedHost.require(all, "--host", name);
     HostKeyProof proof = new HostKeyProof(host, options.fingerprint(), all.file());
     Comparison compared = keys.compare(host);
     proof.refusal(compared).ifPresent(context::refuse);
@@ -148,17 +148,6 @@ public final class RebuildOperation implements Operation {
         .add(
             new Event.ResourceDone(
                 name, "", "Rebuild", "machine", Event.Outcome.WOULD_CHANGE, List.of(), 0, null));
-  }
-
-  private Host named(Inventory all) {
-    Host host = all.hosts().get(name);
-    if (host == null) {
-      throw new InvalidInputException(
-          "--host " + name,
-          "not found in the inventory",
-          "Use one of these hosts: " + String.join(", ", all.hosts().keySet()));
-    }
-    return host;
   }
 
   /** Keeps the old host key if the cluster cannot be repaired without its unreachable members. */

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.recover;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.command.execution.NamedHost;
 import io.groundwork.controller.command.rebuild.HostKeyProof;
 import io.groundwork.controller.command.remove.HostGoneCheck;
 import io.groundwork.controller.component.Gate;
@@ -40,7 +41,9 @@ record SurvivingHosts(RunContext context, RecoverOptions options, HostKeys keys)
   /** Returns the hosts with the ids that the records have for those whose disks are lost. */
   PlanContext connect() {
     Inventory all = context.runInputs().inventory();
-    options.gone().forEach(name -> named("--gone", name));
+    options
+        .gone()
+        .forEach(name -> NamedHost.require(context.runInputs().inventory(), "--gone", name));
     options.fingerprints().forEach(this::acceptKey);
     Inventory others = all.filter(host -> !options.gone().contains(host.name()));
     if (others.hosts().isEmpty()) {
@@ -68,20 +71,8 @@ record SurvivingHosts(RunContext context, RecoverOptions options, HostKeys keys)
         .filter(host::has);
   }
 
-  private Host named(String option, String name) {
-    Map<String, Host> all = context.runInputs().inventory().hosts();
-    Host host = all.get(name);
-    if (host == null) {
-      throw new InvalidInputException(
-          option + " " + name,
-          "not found in the inventory",
-          "Use one of these hosts: " + String.join(", ", all.keySet()));
-    }
-    return host;
-  }
-
   private void acceptKey(String name, String fingerprint) {
-    Host host = named("--host-key", name);
+    Host host = NamedHost.require(context.runInputs().inventory(), "--host-key", name);
     HostKeyProof proof =
         new HostKeyProof(host, fingerprint, context.runInputs().inventory().file());
     Comparison compared = keys.compare(host);

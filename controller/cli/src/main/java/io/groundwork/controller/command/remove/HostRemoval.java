@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.command.execution.NamedHost;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberExit;
@@ -47,7 +48,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
    */
   static HostRemoval of(RunInputs runInputs, String name) {
     Inventory all = runInputs.inventory();
-    Host host = named(all, name);
+    Host host = NamedHost.require(all, "--host", name);
     ComponentsToRemove componentsToRemove = ComponentsToRemove.of(runInputs, host);
     return right(
         runInputs,
@@ -64,21 +65,10 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
    */
   static HostRemoval gone(RunInputs runInputs, String name) {
     Inventory all = runInputs.inventory();
-    Host host = named(all, name);
+    Host host = NamedHost.require(all, "--host", name);
     return right(
         runInputs,
         new HostRemoval(host, ComponentsToRemove.of(runInputs, host), without(all, name)));
-  }
-
-  private static Host named(Inventory all, String name) {
-    Host host = all.hosts().get(name);
-    if (host == null) {
-      throw new InvalidInputException(
-          "--host " + name,
-          "not found in the inventory",
-          "Use one of these hosts: " + String.join(", ", new TreeSet<>(all.hosts().keySet())));
-    }
-    return host;
   }
 
   private static Inventory without(Inventory all, String name) {

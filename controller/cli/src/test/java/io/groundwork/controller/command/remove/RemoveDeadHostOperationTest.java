@@ -84,8 +84,11 @@ class RemoveDeadHostOperationTest {
   }
 
   @Test
-  void anUnknownHostIsAnError() {
-    assertThatThrownBy(() -> run("d")).isInstanceOf(InvalidInputException.class);
+  void aHostThatWasDeletedFromTheInventoryTooEarlyMustBePutBack() {
+    assertThatThrownBy(() -> run("d"))
+        .isInstanceOfSatisfying(
+            InvalidInputException.class,
+            e -> assertThat(e.nextStep()).contains("put it back", "a, b, c"));
   }
 
   @Test
