@@ -14,13 +14,13 @@ import java.util.Map;
  * @param byHost conditions by host
  * @param clockOffsetMillis milliseconds by which each host's clock is ahead of the controller's
  * @param attempts the test connections
- * @param lostPackets the hosts at which large packets do not arrive
+ * @param portFindings the frozen members, and the hosts at which large packets do not arrive
  */
 public record NodeConditions(
     Map<String, Condition> byHost,
     Map<String, Long> clockOffsetMillis,
     List<ConnectionAttempt> attempts,
-    List<Finding> lostPackets) {
+    List<Finding> portFindings) {
 
   public NodeConditions {
     // Keeps the order of the hosts, unlike Map.copyOf.

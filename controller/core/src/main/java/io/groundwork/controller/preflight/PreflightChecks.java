@@ -39,7 +39,7 @@ public final class PreflightChecks {
     MachineChecks.examineUnique(planContext, conditions.byHost(), findings);
     ClockChecks.check(conditions.clockOffsetMillis(), findings);
     ConnectionChecks.check(conditions, findings);
-    conditions.lostPackets().forEach(findings::add);
+    conditions.portFindings().forEach(findings::add);
     for (Component component : components) {
       if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
         component.preflightConditions(planContext, conditions.byHost(), findings);

@@ -6,6 +6,7 @@ import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.facts.Fact;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
@@ -334,7 +335,16 @@ public class FakeSession implements Session {
   @Override
   public List<EndpointResult> tryConnections(List<PortEndpoint> endpoints, int timeoutMillis) {
     journal.add(name + " try connections " + endpoints.size());
-    return endpoints.stream().map(endpoint -> EndpointResult.OPEN).toList();
+    return endpoints.stream()
+        .map(
+            each -> new PortResults.Target(each.address(), each.port(), PortResults.Protocol.OTHER))
+        .map(ports)
+        .map(
+            result ->
+                result.outcome() == PortResults.Outcome.DROPPED
+                    ? new EndpointResult(SystemError.NO_ANSWER, result.detail())
+                    : EndpointResult.OPEN)
+        .toList();
   }
 
   @Override

@@ -6,12 +6,15 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.PortResults.Outcome;
 import io.groundwork.agent.query.PortResults.Result;
 import io.groundwork.agent.query.ProcessHealth;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.facts.GatherConditions;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.preflight.PreflightChecks;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.history.RunLogs;
 import java.nio.file.Path;
@@ -183,6 +186,36 @@ class MemberHealthTest {
         .contains("WARNING node3 process-limit", "80 of 100 memory maps");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "DROPPED, frozen, restart --only kafka --limit node1",
+    "ANSWERED, connection, Allow TCP 9092"
+  })
+  void theCheckOfTheMachinesTellsAFullBacklogFromAFirewall(
+      Outcome local, String check, String next) {
+    brokerOfNode1(Outcome.DROPPED, "node2", "node3");
+    brokerOfNode1(local, "node1");
+    Findings findings = new Findings();
+    scenario.run(
+        context -> {
+          PlanContext hosts = new Preflight(context).connect(Preflight.Access.READ);
+          PreflightChecks.check(
+              hosts,
+              new GatherConditions(context, false).gatherConditions(hosts),
+              List.of(),
+              findings);
+        });
+
+    assertThat(findings.all())
+        .filteredOn(
+            each -> each.level() == Event.Level.ERROR && each.check().matches("frozen|connection"))
+        .extracting(each -> each.host() + " " + each.check() + " " + each.action())
+        .singleElement()
+        .asString()
+        .startsWith("node1 " + check)
+        .contains(next);
+  }
+
   @Test
   void theCheckOfTheMachinesSendsLargePackets() {
     scenario.nodes.get("node2").ports = target -> new Result(Outcome.LARGE_PACKETS_LOST, "");
@@ -191,7 +224,7 @@ class MemberHealthTest {
             context.report(
                 new GatherConditions(context, false)
                     .gatherConditions(new Preflight(context).connect(Preflight.Access.READ))
-                    .lostPackets()));
+                    .portFindings()));
 
     assertThat(scenario.events(Event.Finding.class))
         .extracting(each -> each.host() + " " + each.check())

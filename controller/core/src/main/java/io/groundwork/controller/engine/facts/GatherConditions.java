@@ -68,7 +68,7 @@ public final class GatherConditions {
           clockOffsetMillis.put(host, HostExecutor.join(future).clockOffsetMillis());
         });
     return new NodeConditions(
-        conditions, clockOffsetMillis, connections.attempts(), connections.lostPackets());
+        conditions, clockOffsetMillis, connections.attempts(), connections.portFindings());
   }
 
   private HostConditions gatherHostConditions(
@@ -106,7 +106,7 @@ public final class GatherConditions {
         });
   }
 
-  private record Connections(List<ConnectionAttempt> attempts, List<Finding> lostPackets) {}
+  private record Connections(List<ConnectionAttempt> attempts, List<Finding> portFindings) {}
 
   private Connections tryConnections(PlanContext planContext) {
     List<RequiredConnection> needed = RequiredConnection.needed(planContext, context.components());
@@ -130,7 +130,12 @@ public final class GatherConditions {
                   attempts.add(new ConnectionAttempt(c, results.get(i), listener));
                 }
               });
-      return new Connections(attempts, new PortRoutes(context, planContext).largePackets(attempts));
+      PortRoutes routes = new PortRoutes(context, planContext);
+      List<Finding> findings = new ArrayList<>(routes.largePackets(attempts));
+      FrozenMembers frozen = FrozenMembers.behind(attempts, routes);
+      attempts.removeIf(frozen::explain);
+      findings.addAll(new LinkedHashSet<>(frozen.byRoute().values()));
+      return new Connections(attempts, findings);
     } finally {
       joined(
           start(

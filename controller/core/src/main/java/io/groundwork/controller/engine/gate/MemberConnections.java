@@ -10,6 +10,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.ConnectedHosts;
+import io.groundwork.controller.engine.facts.FrozenMembers;
 import io.groundwork.controller.engine.facts.PortRoutes;
 import io.groundwork.controller.engine.facts.PortRoutes.Route;
 import io.groundwork.controller.report.Advice;
@@ -29,7 +30,6 @@ import java.util.stream.Collectors;
  * connections outlive a firewall that has closed, so a healthy cluster proves nothing.
  */
 record MemberConnections(RunContext context, PlanContext hosts, MemberComponent component) {
-  static final String FROZEN = "frozen";
   static final String FOREIGN = "foreign-process";
 
   /**
@@ -96,7 +96,7 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
               each ->
                   each.getKey().to().equals(host.name())
                       && each.getValue().outcome() != Outcome.REJECTED)) {
-        findings.add(frozen(host.name()));
+        findings.add(FrozenMembers.finding(name(), host.name()));
       } else if (!own.isEmpty()) {
         findings.add(blocked(host.name(), own, Objects.requireNonNull(failed.get(own.get(0)))));
       }
@@ -155,15 +155,6 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
   private boolean runsMember(String host) {
     return hosts.facts().getOrDefault(host, Facts.NONE).listeners().stream()
         .anyMatch(each -> MemberComponent.NAMES.contains(each.unit().replace(".service", "")));
-  }
-
-  private Finding frozen(String host) {
-    return Finding.error(
-        host,
-        FROZEN,
-        name() + ".service runs, but does not answer, not even on its own host",
-        "unless it is still starting, the process is suspended, stuck in garbage collection or on a disk, or can take no more connections",
-        Advice.of(AdviceStep.run("restart", "--only", name(), "--limit", host)));
   }
 
   private Finding blocked(String host, List<Route> routes, Result first) {

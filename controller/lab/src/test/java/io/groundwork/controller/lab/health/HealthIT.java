@@ -319,6 +319,15 @@ class HealthIT {
         .doesNotContain("firewall");
     assertThat(run(3, "verify"))
         .containsPattern("Why: node2 · kafka.service runs, but does not answer.*" + advice);
+    lab.asRoot(
+        "node1",
+        "while timeout 2 bash -c ': </dev/tcp/"
+            + lab.brokers().get(1).replace(':', '/')
+            + "'; do :; done");
+    assertThat(run(3, "check"))
+        .as("with a full backlog")
+        .contains(advice)
+        .doesNotContain("Allow TCP");
     run(0, advice);
     assertThat(run(0, "status")).doesNotContain("kafka · node2 crashed", "file descriptors");
     assertThat(metrics(9100)).contains(restarts + 0);
