@@ -193,7 +193,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   }
 
   /** Returns the losses that queries have detected and that have not been reported yet. */
-  List<SessionException> unreportedLosses() {
+  public List<SessionException> unreportedLosses() {
     return lost.values().stream().filter(e -> !reportedHosts.contains(e.host())).toList();
   }
 

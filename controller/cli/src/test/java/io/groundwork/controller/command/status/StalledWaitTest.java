@@ -3,6 +3,7 @@ package io.groundwork.controller.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PortResults.Outcome;
 import io.groundwork.agent.query.PortResults.Result;
 import io.groundwork.controller.component.Gate;
@@ -22,6 +23,7 @@ import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +33,7 @@ class StalledWaitTest {
   private final RunScenario scenario = new RunScenario(Kafka4Install.complete());
   private List<StallCause> causes = List.of();
   private boolean isAdvancing;
+  private Consumer<NodeQueries> atEachPoll = nodeQueries -> {};
 
   private final Gate gate =
       new Gate() {
@@ -66,6 +69,7 @@ class StalledWaitTest {
 
         @Override
         public Verdict check(NodeQueries nodeQueries) {
+          atEachPoll.accept(nodeQueries);
           return new Verdict.NotYet("behind");
         }
       };
@@ -137,6 +141,20 @@ class StalledWaitTest {
 
     assertThat(await("").reason().cause()).isEqualTo(cause);
     assertThat(warnings()).singleElement().asString().startsWith("node3").contains(next);
+  }
+
+  @Test
+  void aHostThatIsLostDuringTheWaitIsNamedBeforeItsEnd() {
+    atEachPoll =
+        nodeQueries -> {
+          scenario.nodes.get("node2").lose("no power");
+          assertThat(
+                  nodeQueries.ask("node2", new NodeQuery.DiskUsage(List.of("/"), 1)).isAnswered())
+              .isFalse();
+        };
+
+    assertThat(await("").reason().explanation()).contains("no power");
+    assertThat(warnings()).singleElement().asString().startsWith("node2").contains("no power");
   }
 
   @Test

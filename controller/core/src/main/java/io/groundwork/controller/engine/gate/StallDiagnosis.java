@@ -21,12 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out why a gate stays closed, during the wait and at its end. In this order, it takes: a
- * cause that the gate itself knows, a service that is down or logs a known error, a member that is
- * frozen or cut off, and the gate's best guess.
+ * cause that the gate itself knows, a lost host, a service that is down or logs a known error, a
+ * member that is frozen or cut off, and the gate's best guess.
  */
 final class StallDiagnosis {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(30);
@@ -116,10 +117,22 @@ final class StallDiagnosis {
   private List<StallCause> explain(
       Gate gate, List<StallCause> own, Supplier<List<StallCause>> logged) {
     List<StallCause> causes = certain(own);
-    causes = causes.isEmpty() ? logged.get() : causes;
+    causes =
+        causes.isEmpty() ? Stream.concat(lostHosts(gate), logged.get().stream()).toList() : causes;
     causes =
         causes.isEmpty() && !gate.suspects().isEmpty() ? silentMembers(gate.component()) : causes;
     return causes.isEmpty() ? own : causes;
+  }
+
+  /** The run itself reports these only at its end. */
+  private Stream<StallCause> lostHosts(Gate gate) {
+    return context.sessionPool().unreportedLosses().stream()
+        .filter(loss -> gate.suspects().stream().anyMatch(each -> each.host().equals(loss.host())))
+        .map(
+            loss ->
+                new Reason(
+                    loss.host(), "", "", loss.what() + ": " + loss.why(), loss.nextStep(), ""))
+        .map(reason -> new StallCause(Effect.DELAYS, reason, null));
   }
 
   private static List<StallCause> certain(List<StallCause> causes) {
