@@ -561,7 +561,7 @@
 - name: controller-unreachable
   pattern: '\[(?:RaftManager|NodeToControllerChannelManager) [^\]]*\] Connection to node -?\d+ \((?<at>\S+)\) could not be established'
   means: the controller at ${at} does not answer
-  next: Check whether kafka-controller.service runs there, and whether a firewall blocks the port ('groundwork check').
+  next: Check whether its service runs there (kafka-controller, or kafka if a broker is the controller), and whether a firewall blocks the port ('groundwork check').
   while: SILENT ${at}
 
 - name: no-active-controller

@@ -190,7 +190,7 @@ record DynamicReconfig(PlanContext planContext, Ensemble ensemble) {
                   + now
                   + ", but the inventory has "
                   + wanted
-                  + "; install without --limit fixes it");
+                  + "; install without --limit fixes it, or says why it cannot");
     }
   }
 }
