@@ -23,6 +23,7 @@ import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class StalledWaitTest {
   private final RunScenario scenario = new RunScenario(Kafka4Install.complete());
   private List<StallCause> causes = List.of();
   private boolean isAdvancing;
+  private boolean waitsForReplicas;
   private Consumer<NodeQueries> atEachPoll = nodeQueries -> {};
 
   private final Gate gate =
@@ -60,6 +62,11 @@ class StalledWaitTest {
         @Override
         public List<StallCause> stallCauses(NodeQueries nodeQueries) {
           return causes;
+        }
+
+        @Override
+        public boolean extendsOnProgress() {
+          return waitsForReplicas;
         }
 
         @Override
@@ -155,6 +162,43 @@ class StalledWaitTest {
 
     assertThat(await("").reason().explanation()).contains("no power");
     assertThat(warnings()).singleElement().asString().startsWith("node2").contains("no power");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 40000, 60000", "true, 120000, 130000"})
+  void besideAFailedGateOnlyReplicasThatAdvanceAreAwaited(boolean advances, long least, long most) {
+    waitsForReplicas = true;
+    isAdvancing = advances;
+    FailedGate failed =
+        new FailedGate("registered", "kafka", Duration.ZERO, new CompletableFuture<>());
+    atEachPoll =
+        nodeQueries -> assertThat(failed.diagnosed()).succeedsWithin(Duration.ofMinutes(1));
+
+    scenario.run(
+        context -> {
+          PlanContext unused = new Preflight(context).connect(Preflight.Access.STATUS);
+          assertThat(new GateRunner(context).findClosedGates(List.of(failed, gate))).hasSize(2);
+        });
+
+    assertThat(scenario.events(Event.GateChecked.class))
+        .filteredOn(each -> each.gate().equals(gate.name()))
+        .singleElement()
+        .satisfies(end -> assertThat(end.millis()).isBetween(least, most));
+  }
+
+  private record FailedGate(
+      String name, String component, Duration timeout, CompletableFuture<Boolean> diagnosed)
+      implements Gate {
+    @Override
+    public Verdict check(NodeQueries nodeQueries) {
+      return new Verdict.NotYet("not registered");
+    }
+
+    @Override
+    public List<StallCause> stallCauses(NodeQueries nodeQueries) {
+      diagnosed.complete(true);
+      return List.of();
+    }
   }
 
   @Test

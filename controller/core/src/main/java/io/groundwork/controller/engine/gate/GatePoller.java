@@ -47,6 +47,11 @@ public final class GatePoller {
   interface WaitListener {
     /** Returns the same verdict, or one that ends the wait. */
     Verdict stillClosed(Verdict verdict, Duration withoutProgress);
+
+    /** Checks whether the wait ends before its timeout, with the last verdict. */
+    default boolean givesUp() {
+      return false;
+    }
   }
 
   /**
@@ -124,7 +129,7 @@ public final class GatePoller {
       long passed = ticker.nanos() - start;
       long extended = timeout.withoutProgress().toNanos() + lastProgress - start;
       long left = Math.min(extended, timeout.total().toNanos()) - passed;
-      if (!(verdict instanceof Verdict.NotYet) || left <= 0) {
+      if (!(verdict instanceof Verdict.NotYet) || left <= 0 || listener.givesUp()) {
         return verdict;
       }
       long wait = Math.min(LONGEST, Math.max(SHORTEST, passed / SHARE));

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -130,9 +130,12 @@ public final class GateRunner {
    */
   public Map<Gate, String> findClosedGates(List<Gate> gates) {
     List<Gate> readOnly = gates.stream().filter(gate -> !gate.writes()).toList();
+    AtomicBoolean anyClosed = new AtomicBoolean();
     List<Verdict> verdicts =
         HostExecutor.awaitAll(
-            readOnly.stream().map(gate -> context.executor().start(() -> check(gate))).toList());
+            readOnly.stream()
+                .map(gate -> context.executor().start(() -> check(gate, anyClosed)))
+                .toList());
     Map<Gate, String> closedGates = new LinkedHashMap<>();
     for (int i = 0; i < readOnly.size(); i++) {
       if (!(verdicts.get(i) instanceof Verdict.Pass)) {
@@ -141,7 +144,7 @@ public final class GateRunner {
     }
     for (Gate gate : gates) {
       if (gate.writes() && closedGates.isEmpty()) {
-        Verdict verdict = check(gate);
+        Verdict verdict = check(gate, anyClosed);
         if (!(verdict instanceof Verdict.Pass)) {
           closedGates.put(gate, verdict.why());
         }
@@ -155,14 +158,17 @@ public final class GateRunner {
     return diagnostics.diagnose(hostPhase, stuck, error);
   }
 
-  private Verdict check(Gate gate) {
+  private Verdict check(Gate gate, AtomicBoolean anyClosed) {
     reportActivity(gate);
     Ticker ticker = context.runInputs().ticker();
     long start = ticker.nanos();
-    StallDiagnosis.Watch watch = stalls.watch(gate);
+    StallDiagnosis.Watch watch = stalls.watch(gate, anyClosed::get);
     Verdict verdict = await(gate, watch);
     long millis = (ticker.nanos() - start) / 1_000_000;
     boolean passed = verdict instanceof Verdict.Pass;
+    if (!passed) {
+      anyClosed.set(true);
+    }
     Optional<StallCause> cause = passed ? Optional.empty() : watch.causeOf(verdict);
     Reason reason = cause.map(StallCause::reason).orElse(null);
     context.report(
@@ -219,79 +225,6 @@ public final class GateRunner {
     if (host != null) {
       String text = gate.component() + ": checking gate " + gate.name();
       context.report(new Event.HostActivity(host, text));
-    }
-  }
-
-  /**
-   * Interrupts a thread that waits for a gate when waiting has become pointless: the run is
-   * cancelled, or a disk with data of the gate's services is full.
-   */
-  static final class InterruptibleWait {
-    private final Thread thread = Thread.currentThread();
-    private final List<Gate.Suspect> services;
-    private final Function<Gate.Suspect, String> findFullDisk;
-    private final Executor delayedExecutor;
-    private String fullDisk = "";
-    private boolean ended;
-
-    /**
-     * Begins the wait of the current thread.
-     *
-     * @param findFullDisk names the full disk of a service; empty if there is free space
-     * @param delayedExecutor runs each check after some seconds, because most gates open before the
-     *     first one
-     */
-    InterruptibleWait(
-        List<Gate.Suspect> services,
-        Function<Gate.Suspect, String> findFullDisk,
-        Executor delayedExecutor) {
-      this.services = services;
-      this.findFullDisk = findFullDisk;
-      this.delayedExecutor = delayedExecutor;
-      if (!services.isEmpty()) {
-        delayedExecutor.execute(this::checkDisks);
-      }
-    }
-
-    private void checkDisks() {
-      for (Gate.Suspect service : services) {
-        String full = hasEnded() ? "" : findFullDisk.apply(service);
-        if (!full.isEmpty()) {
-          interrupt(full);
-        }
-      }
-      if (!hasEnded()) {
-        delayedExecutor.execute(this::checkDisks);
-      }
-    }
-
-    private synchronized boolean hasEnded() {
-      return ended;
-    }
-
-    /**
-     * @param full the full disk; empty if the run is cancelled
-     */
-    synchronized void interrupt(String full) {
-      if (!ended) {
-        ended = true;
-        fullDisk = full;
-        thread.interrupt();
-      }
-    }
-
-    /** Returns the full disk that interrupted the wait; empty if there was none. */
-    synchronized String fullDisk() {
-      return fullDisk;
-    }
-
-    /**
-     * Ends the wait. The thread returns to its pool, so its interrupt flag is cleared, and it is
-     * not interrupted after this.
-     */
-    synchronized void end() {
-      ended = true;
-      boolean unused = Thread.interrupted();
     }
   }
 }

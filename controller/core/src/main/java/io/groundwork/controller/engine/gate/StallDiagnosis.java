@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,21 +59,32 @@ final class StallDiagnosis {
     this.diagnostics = diagnostics;
   }
 
-  /** Begins to follow the wait for a gate. */
-  Watch watch(Gate gate) {
-    return new Watch(gate);
+  /**
+   * Begins to follow the wait for a gate.
+   *
+   * @param anyClosed whether a gate that must pass together with it has closed for good
+   */
+  Watch watch(Gate gate, BooleanSupplier anyClosed) {
+    return new Watch(gate, anyClosed);
   }
 
   /** Follows one wait. It warns of each cause once, and ends a wait that cannot succeed. */
   final class Watch implements GatePoller.WaitListener {
     private final Gate gate;
+    private final BooleanSupplier anyClosed;
     private long lastLook = nanos();
     private long lastPoll = lastLook;
     private boolean wasStill;
     private Optional<StallCause> blocking = Optional.empty();
 
-    private Watch(Gate gate) {
+    private Watch(Gate gate, BooleanSupplier anyClosed) {
       this.gate = gate;
+      this.anyClosed = anyClosed;
+    }
+
+    @Override
+    public boolean givesUp() {
+      return wasStill && gate.extendsOnProgress() && anyClosed.getAsBoolean();
     }
 
     @Override

@@ -14,13 +14,13 @@ class InterruptibleWaitTest {
   private final Deque<Runnable> scheduled = new ArrayDeque<>();
   private String fullDisk = "";
 
-  private GateRunner.InterruptibleWait begin() {
-    return new GateRunner.InterruptibleWait(services, service -> fullDisk, scheduled::add);
+  private InterruptibleWait begin() {
+    return new InterruptibleWait(services, service -> fullDisk, scheduled::add);
   }
 
   @Test
   void aDiskThatFillsUpInterruptsTheWait() {
-    GateRunner.InterruptibleWait wait = begin();
+    InterruptibleWait wait = begin();
     scheduled.remove().run();
     assertThat(Thread.interrupted()).isFalse();
     fullDisk = "/data: 0 MiB free";
@@ -32,7 +32,7 @@ class InterruptibleWaitTest {
 
   @Test
   void nothingIsInterruptedAfterTheWait() {
-    GateRunner.InterruptibleWait wait = begin();
+    InterruptibleWait wait = begin();
     fullDisk = "/data: 0 MiB free";
     wait.end();
     scheduled.remove().run();
