@@ -151,8 +151,14 @@ final class LabFaults implements AutoCloseable {
   }
 
   void repair(Step step, RunResult result) throws InterruptedException {
+    boolean hasLostHost = false;
     for (Fault fault = step.fault(); fault != null; fault = fault.second()) {
       repair(fault, step, result);
+      hasLostHost |= fault.type() == Fault.Type.LOSS;
+    }
+    if (hasLostHost) {
+      // This writes the present host keys to known_hosts, and needs all hosts.
+      lab.script("up").expectExit(0);
     }
     awaitIdleHosts();
   }
@@ -162,11 +168,7 @@ final class LabFaults implements AutoCloseable {
     switch (fault.type()) {
       case POWER -> lab.start(host);
       case NETWORK -> lab.reconnect(host);
-      case LOSS -> {
-        lab.script(result.exit() == 0 ? "reimage" : "start", host).expectExit(0);
-        // This writes the present host keys to known_hosts.
-        lab.script("up").expectExit(0);
-      }
+      case LOSS -> lab.script(result.exit() == 0 ? "reimage" : "start", host).expectExit(0);
       case UNMOUNT -> {
         if (lab.asRoot(host, MOUNT).equals("replaced") && !step.runs("rebuild --host " + host)) {
           throw new Violation(
