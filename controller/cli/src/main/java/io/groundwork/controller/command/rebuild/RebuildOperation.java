@@ -1,7 +1,7 @@
 package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.command.execution.NamedHost;
+import io.groundwork.controller.command.execution.HostArgument;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberRecovery;
@@ -76,7 +76,7 @@ public final class RebuildOperation implements Operation {
   @Override
   public void run(RunContext context) {
     Inventory all = context.runInputs().inventory();
-    Host host = NamedHost.require(all, "--host", name);
+    Host host = HostArgument.require(all, "--host", name);
     HostKeyProof proof = new HostKeyProof(host, options.fingerprint(), all.file());
     Comparison compared = keys.compare(host);
     proof.refusal(compared).ifPresent(context::refuse);

@@ -1,7 +1,7 @@
 package io.groundwork.controller.command.recover;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.command.execution.NamedHost;
+import io.groundwork.controller.command.execution.HostArgument;
 import io.groundwork.controller.command.rebuild.HostKeyProof;
 import io.groundwork.controller.command.remove.HostGoneCheck;
 import io.groundwork.controller.component.Gate;
@@ -43,7 +43,7 @@ record SurvivingHosts(RunContext context, RecoverOptions options, HostKeys keys)
     Inventory all = context.runInputs().inventory();
     options
         .gone()
-        .forEach(name -> NamedHost.require(context.runInputs().inventory(), "--gone", name));
+        .forEach(name -> HostArgument.require(context.runInputs().inventory(), "--gone", name));
     options.fingerprints().forEach(this::acceptKey);
     Inventory others = all.filter(host -> !options.gone().contains(host.name()));
     if (others.hosts().isEmpty()) {
@@ -72,7 +72,7 @@ record SurvivingHosts(RunContext context, RecoverOptions options, HostKeys keys)
   }
 
   private void acceptKey(String name, String fingerprint) {
-    Host host = NamedHost.require(context.runInputs().inventory(), "--host-key", name);
+    Host host = HostArgument.require(context.runInputs().inventory(), "--host-key", name);
     HostKeyProof proof =
         new HostKeyProof(host, fingerprint, context.runInputs().inventory().file());
     Comparison compared = keys.compare(host);

@@ -1,7 +1,7 @@
 package io.groundwork.controller.command.remove;
 
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.command.execution.NamedHost;
+import io.groundwork.controller.command.execution.HostArgument;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberExit;
@@ -48,7 +48,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
    */
   static HostRemoval of(RunInputs runInputs, String name) {
     Inventory all = runInputs.inventory();
-    Host host = NamedHost.require(all, "--host", name);
+    Host host = HostArgument.require(all, "--host", name);
     ComponentsToRemove componentsToRemove = ComponentsToRemove.of(runInputs, host);
     return right(
         runInputs,
@@ -65,7 +65,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
    */
   static HostRemoval gone(RunInputs runInputs, String name) {
     Inventory all = runInputs.inventory();
-    Host host = NamedHost.require(all, "--host", name);
+    Host host = HostArgument.require(all, "--host", name);
     return right(
         runInputs,
         new HostRemoval(host, ComponentsToRemove.of(runInputs, host), without(all, name)));

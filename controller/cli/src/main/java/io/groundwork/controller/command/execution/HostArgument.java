@@ -5,8 +5,8 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 
 /** Finds the host that an option of a repair or a removal names. */
-public final class NamedHost {
-  private NamedHost() {}
+public final class HostArgument {
+  private HostArgument() {}
 
   /** Returns the host, or throws if the inventory lacks it. */
   public static Host require(Inventory inventory, String option, String name) {
