@@ -108,7 +108,7 @@ record MembershipChange(
                     + " in zoo.cfg of the other members",
                 "this machine has none of its data; if the machine at that address still runs, two"
                     + " members would have the same id",
-                "Set another id to add this host as a new member. Then remove the other one:"
+                "Check the address in the inventory. If this is a new member, give it another id. Then remove the other one:"
                     + " groundwork remove --host NAME.");
       }
       examinePorts(member, findings);
