@@ -31,6 +31,7 @@ public sealed interface Resource
         OpenIndexesDeleted,
         Directory,
         EnabledUnit,
+        ZooKeeperLogDirectory,
         ZooKeeperMembership,
         ExistingDisk,
         Exports,

@@ -288,7 +288,9 @@ public final class TempMachine implements CommandRunner {
           argv.size() == 1 ? new CommandResult(0, "") : new SystemCommands().run(limit, argv);
       case "/sbin/runuser" -> {
         String cluster = argv.get(argv.indexOf("--config") - 1).substring("--cluster-id=".length());
-        put("/var/lib/kafka/meta.properties", "cluster.id=" + cluster + "\ndirectory.id=d1\n");
+        put(
+            "/var/lib/kafka/meta.properties",
+            "version=1\ncluster.id=" + cluster + "\ndirectory.id=d1\n");
         yield new CommandResult(0, "");
       }
       case "fallocate" ->

@@ -33,7 +33,7 @@ class MigrationRebuildIT {
   }
 
   @Test
-  void aMachineThatIsLostAfterTheCopyIsRebuiltAndTheMigrationContinues() throws Exception {
+  void aMachineThatIsLostAfterTheCopyIsRebuiltAndTheWayBackStaysOpen() throws Exception {
     Migrations.underLoad(lab, Migrations.connection(lab), "lost-machine", this::loseAndContinue);
 
     assertThat(
@@ -41,6 +41,20 @@ class MigrationRebuildIT {
                 .expectExit(0)
                 .out())
         .contains("migrating: the controllers lead");
+    assertThat(metaProperties()).contains("version=1");
+
+    Migrations.underLoad(
+        lab,
+        Migrations.connection(lab),
+        "way-back",
+        () -> Migrations.install(inventory("zookeeper")));
+
+    assertThat(metaProperties()).contains("version=0", "broker.id=", "directory.id=");
+    Groundwork.run("plan", "-i", inventory("zookeeper").write().toString()).expectExit(0);
+  }
+
+  private String metaProperties() {
+    return lab.asRoot("node1", "cat /var/lib/kafka/meta.properties");
   }
 
   private CommandOutput loseAndContinue() throws InterruptedException {

@@ -180,13 +180,14 @@ public final class KafkaPreflight {
                     : "metadata: kraft closes the way back")
                 + ", and not all brokers run in KRaft mode yet",
             "First install Kafka 3.9.2 with kafka.metadata: migrating, then with kraft: docs/guides/migration.md. For a new cluster, set other log_dirs.");
-      } else if (disk != null && disk.isKraft() && !settings.stage().hasControllers()) {
+      } else if (disk != null
+          && disk.isKraft()
+          && !settings.stage().hasControllers()
+          && !state.hasMigratingController()) {
         check.error(
             directory + " has the data of a KRaft cluster",
             "Kafka " + settings.version() + " would need ZooKeeper, which does not know this data",
-            state.hasMigratingController()
-                ? "The directory was formatted during the migration. For the way back, write version=0 into its meta.properties, and broker.id in place of node.id."
-                : "Restore the role kafka-controller, and the kafka.version and kafka.metadata that wrote it.");
+            "Restore the role kafka-controller, and the kafka.version and kafka.metadata that wrote it.");
       }
     }
   }

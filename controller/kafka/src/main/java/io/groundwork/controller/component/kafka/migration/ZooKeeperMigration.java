@@ -236,7 +236,7 @@ public final class ZooKeeperMigration {
             Duration.ofMinutes(2),
             new MigrationQuery.ReturnController(
                 ensemble.servers(), ensemble.chroot(), MetadataStore.METADATA_MILLIS)));
-    List<Phase> phases = new ArrayList<>();
+    List<Phase> phases = new ArrayList<>(KraftDirectories.conversion(planContext));
     phases.add(gates(upToDate));
     phases.add(retiring.stop().withGates(List.of(upToDate)).withSteps(steps));
     phases.add(retiring.setAside());

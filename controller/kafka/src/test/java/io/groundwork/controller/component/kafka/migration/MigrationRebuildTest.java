@@ -23,6 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the way out for a machine that loses its disks between two stages. */
 class MigrationRebuildTest {
@@ -112,6 +113,38 @@ class MigrationRebuildTest {
 
     assertThat(verdict.toString()).contains(why);
     assertThat(verdict instanceof Verdict.Pass).isEqualTo(why.equals("in no ISR"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 4, 7, 10})
+  void theWayBackConvertsADirectoryThatWasFormattedMeanwhile(int changesBeforeKill) {
+    lab.install("migrating").want("zookeeper");
+    formatForKraft("old");
+    lab.run(changesBeforeKill);
+
+    assertThat(lab.refusals()).isEmpty();
+    lab.run(Integer.MAX_VALUE);
+
+    assertThat(lab.journal)
+        .filteredOn(line -> !line.contains(" starts "))
+        .startsWith("node1 converts /var/lib/kafka", "node1 stops " + Controllers.UNIT)
+        .hasSize(4);
+  }
+
+  @Test
+  void theWayBackRefusesADirectoryOfAnotherCluster() {
+    lab.install("migrating").want("zookeeper");
+    formatForKraft("other");
+
+    assertThat(lab.refusals()).extracting(Finding::check).contains("kafka-cluster");
+  }
+
+  private void formatForKraft(String clusterId) {
+    lab.cluster
+        .facts(LOST)
+        .file(
+            "/var/lib/kafka/meta.properties",
+            "version=1\nnode.id=0\ncluster.id=" + clusterId + "\n");
   }
 
   @Test

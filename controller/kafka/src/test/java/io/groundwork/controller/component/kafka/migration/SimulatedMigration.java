@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.agent.resource.ZooKeeperLogDirectory;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage;
@@ -61,12 +62,14 @@ final class SimulatedMigration {
       cluster
           .facts(host)
           .directory("/var/lib/kafka", ".lock", "meta.properties")
-          .file(
-              "/var/lib/kafka/meta.properties",
-              "version=0\ncluster.id=old\nbroker.id=" + Broker.settings(cluster.host(host)).id());
+          .file("/var/lib/kafka/meta.properties", withZooKeeper(host));
     }
     apply(phases, Integer.MAX_VALUE);
     journal.clear();
+  }
+
+  private String withZooKeeper(String host) {
+    return "version=0\ncluster.id=old\nbroker.id=" + Broker.settings(cluster.host(host)).id();
   }
 
   SimulatedMigration version(String version) {
@@ -183,6 +186,10 @@ final class SimulatedMigration {
               + "\nnode.id="
               + Controllers.settings(cluster.host(host)).id());
       journal.add(host + " formatted " + String.join(" ", storage.options()));
+      return true;
+    } else if (resource instanceof ZooKeeperLogDirectory converted) {
+      facts.file(converted.directory() + "/meta.properties", withZooKeeper(host));
+      journal.add(host + " converts " + converted.directory());
       return true;
     } else if (resource instanceof KafkaVoter && applied.add(host + " voter")) {
       facts.file(StorageFormat.VOTER, "disk");
