@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ConnectAnswer extends Answer {
 
   /**
-   * A worker that has started and handles requests.
+   * A worker that has completed its start.
    *
    * @param clusterId of the Kafka that it serves
+   * @param whyStuck why it handles no requests; null if it is healthy
    */
-  record Healthy(String version, String clusterId) implements ConnectAnswer {}
+  record Started(String version, String clusterId, @Nullable String whyStuck)
+      implements ConnectAnswer {}
 
   /** The connectors, converters, transformations and predicates that a worker has loaded. */
   record Plugins(List<Plugin> all) implements ConnectAnswer {}

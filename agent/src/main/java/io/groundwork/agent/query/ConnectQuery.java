@@ -13,9 +13,9 @@ public sealed interface ConnectQuery<A extends Answer> extends NodeQuery<A>, Nod
   /** Returns the worker that is asked. */
   RestEndpoint worker();
 
-  /** Fails while the worker starts, or is stuck. */
+  /** Fails while the worker starts. */
   record Health(RestEndpoint worker, int timeoutMillis)
-      implements ConnectQuery<ConnectAnswer.Healthy>, ReadOnly<ConnectAnswer.Healthy> {}
+      implements ConnectQuery<ConnectAnswer.Started>, ReadOnly<ConnectAnswer.Started> {}
 
   record Plugins(RestEndpoint worker, int timeoutMillis)
       implements ConnectQuery<ConnectAnswer.Plugins>, ReadOnly<ConnectAnswer.Plugins> {}

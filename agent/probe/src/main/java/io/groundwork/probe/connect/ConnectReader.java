@@ -30,15 +30,20 @@ public final class ConnectReader {
     this.client = new RestClient(worker, deadline);
   }
 
-  public ConnectAnswer.Healthy health() throws UnansweredException, InterruptedException {
+  public ConnectAnswer.Started health() throws UnansweredException, InterruptedException {
     Response health = client.send("GET", "/health", null);
     if (health.isNotFound()) {
       throw client.failure("/health is missing: the worker is starting, or older than 3.9", false);
     }
-    JsonValue unused = client.require(health);
+    boolean isStuck = health.body().get("status").textOr("").equals("unhealthy");
+    if (!isStuck) {
+      JsonValue unused = client.require(health);
+    }
     JsonValue server = client.get("/");
-    return new ConnectAnswer.Healthy(
-        server.get("version").textOr("unknown"), server.get("kafka_cluster_id").textOr("unknown"));
+    return new ConnectAnswer.Started(
+        server.get("version").textOr("unknown"),
+        server.get("kafka_cluster_id").textOr("unknown"),
+        isStuck ? health.message() : null);
   }
 
   public ConnectAnswer.Plugins plugins() throws UnansweredException, InterruptedException {

@@ -57,9 +57,11 @@ class ConnectQueriesTest {
     worker
         .on("GET /", 200, "{'version':'4.3.1','commit':'1f','kafka_cluster_id':'abc'}")
         .on("GET /health", 503, "{'status':'starting','message':'Worker is still starting up.'}")
-        .on("GET /health", 200, "{'status':'healthy','message':'Worker has completed startup'}");
+        .on("GET /health", 200, "{'status':'healthy','message':'Worker has completed startup'}")
+        .on("GET /health", 500, "{'status':'unhealthy','message':'No group.'}");
     assertThat(ask(health)).isEqualTo(failure("Worker is still starting up.", false));
-    assertThat(ask(health)).isEqualTo(new ConnectAnswer.Healthy("4.3.1", "abc"));
+    assertThat(ask(health)).isEqualTo(new ConnectAnswer.Started("4.3.1", "abc", null));
+    assertThat(ask(health)).isEqualTo(new ConnectAnswer.Started("4.3.1", "abc", "No group."));
 
     worker.close();
     assertThat(ask(health))

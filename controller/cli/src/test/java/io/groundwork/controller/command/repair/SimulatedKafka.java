@@ -292,7 +292,7 @@ final class SimulatedKafka {
       return new HostAnswer.Plugins("", List.of(), "there are no plug-ins");
     } else if (query instanceof ConnectQuery.Health) {
       return host.running.contains(Worker.UNIT)
-          ? new ConnectAnswer.Healthy(isKraft ? "4.4.0" : "3.9.1", "id")
+          ? new ConnectAnswer.Started(isKraft ? "4.4.0" : "3.9.1", "id", null)
           : REFUSED;
     } else if (query instanceof ConnectQuery.Connectors) {
       return host.running.contains(Worker.UNIT) ? new ConnectAnswer.Connectors(Map.of()) : REFUSED;

@@ -49,18 +49,21 @@ record WorkerServing(Worker worker) implements Gate, Gate.StartupProgress {
 
   @Override
   public Verdict check(NodeQueries nodeQueries) {
-    QueryResult<ConnectAnswer.Healthy> result =
-        worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.REST_MILLIS));
+    QueryResult<ConnectAnswer.Started> result = health(nodeQueries);
     if (!result.isAnswered()) {
       return new Verdict.NotYet(result.why());
     }
-    ConnectAnswer.Healthy healthy = result.answer();
+    ConnectAnswer.Started started = result.answer();
+    String whyStuck = started.whyStuck();
+    if (whyStuck != null) {
+      return new Verdict.NotYet(whyStuck);
+    }
     // A worker that --limit leaves out keeps its version. Its service has drift until it restarts.
     Version wanted = worker.release().version();
     return Stream.of(wanted, worker.startedVersion())
-            .anyMatch(version -> version != null && version.toString().equals(healthy.version()))
-        ? new Verdict.Pass("version " + healthy.version())
-        : new Verdict.NotYet("version " + healthy.version() + " answers, not " + wanted);
+            .anyMatch(version -> version != null && version.toString().equals(started.version()))
+        ? new Verdict.Pass("version " + started.version())
+        : new Verdict.NotYet("version " + started.version() + " answers, not " + wanted);
   }
 
   @Override
@@ -79,8 +82,13 @@ record WorkerServing(Worker worker) implements Gate, Gate.StartupProgress {
     return "";
   }
 
+  /** The tasks of a stuck worker go on reading and writing, which is no progress. */
   @Override
   public boolean isComplete(NodeQueries nodeQueries) {
-    return check(nodeQueries) instanceof Verdict.Pass;
+    return health(nodeQueries).isAnswered();
+  }
+
+  private QueryResult<ConnectAnswer.Started> health(NodeQueries nodeQueries) {
+    return worker.ask(nodeQueries, at -> new ConnectQuery.Health(at, Worker.REST_MILLIS));
   }
 }
