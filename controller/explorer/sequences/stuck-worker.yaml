@@ -1,4 +1,4 @@
-# With two brokers away, the worker cannot rejoin its group, and its tasks keep retrying.
+# With two brokers away, start must end within minutes. In some runs, the worker cannot rejoin its group.
 world: standby
 steps:
   - kind: file is damaged
