@@ -31,7 +31,7 @@ public sealed interface Resource
         OpenIndexesDeleted,
         Directory,
         EnabledUnit,
-        ZooKeeperLogDirectory,
+        KafkaMetaPropertiesV0,
         ZooKeeperMembership,
         ExistingDisk,
         Exports,

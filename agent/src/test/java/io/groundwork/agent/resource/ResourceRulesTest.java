@@ -152,7 +152,7 @@ class ResourceRulesTest {
             "/etc/kafka/server.properties",
             "cluster1",
             List.of()),
-        new ZooKeeperLogDirectory("/var/lib/kafka"),
+        new KafkaMetaPropertiesV0("/var/lib/kafka"),
         new KafkaVoter(
             3000,
             "CONTROLLER",

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kafka.migration;
 
+import io.groundwork.agent.resource.KafkaMetaPropertiesV0;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.ZooKeeperLogDirectory;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -28,7 +28,7 @@ final class KraftDirectories {
         if (disk != null && disk.isKraft()) {
           resources
               .computeIfAbsent(host.name(), name -> new ArrayList<>())
-              .add(new ZooKeeperLogDirectory(directory));
+              .add(new KafkaMetaPropertiesV0(directory));
         }
       }
     }

@@ -2,13 +2,13 @@ package io.groundwork.controller.component.kafka.migration;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaControllerRetired;
+import io.groundwork.agent.resource.KafkaMetaPropertiesV0;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.KafkaVoter;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Unit;
-import io.groundwork.agent.resource.ZooKeeperLogDirectory;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage;
@@ -62,13 +62,13 @@ final class SimulatedMigration {
       cluster
           .facts(host)
           .directory("/var/lib/kafka", ".lock", "meta.properties")
-          .file("/var/lib/kafka/meta.properties", withZooKeeper(host));
+          .file("/var/lib/kafka/meta.properties", metaPropertiesV0(host));
     }
     apply(phases, Integer.MAX_VALUE);
     journal.clear();
   }
 
-  private String withZooKeeper(String host) {
+  private String metaPropertiesV0(String host) {
     return "version=0\ncluster.id=old\nbroker.id=" + Broker.settings(cluster.host(host)).id();
   }
 
@@ -187,8 +187,8 @@ final class SimulatedMigration {
               + Controllers.settings(cluster.host(host)).id());
       journal.add(host + " formatted " + String.join(" ", storage.options()));
       return true;
-    } else if (resource instanceof ZooKeeperLogDirectory converted) {
-      facts.file(converted.directory() + "/meta.properties", withZooKeeper(host));
+    } else if (resource instanceof KafkaMetaPropertiesV0 converted) {
+      facts.file(converted.directory() + "/meta.properties", metaPropertiesV0(host));
       journal.add(host + " converts " + converted.directory());
       return true;
     } else if (resource instanceof KafkaVoter && applied.add(host + " voter")) {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * controllers accepts. Kafka's storage tool writes version 1. KRaft accepts both, so the broker may
  * run or restart meanwhile.
  */
-public record ZooKeeperLogDirectory(String directory) implements Resource {
+public record KafkaMetaPropertiesV0(String directory) implements Resource {
   private static final int MOST = 4096;
 
   @Override
