@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafka.recovery.CopyHolder;
 import io.groundwork.controller.component.kafka.recovery.MetadataQuorum;
 import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.component.kafka.recovery.QuorumSurvey;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
@@ -251,6 +252,13 @@ record ClusterLosses(
     partitions.ifPresent(each -> all.add(each.sentence()));
     if (hosts.inventory().keepsStages()) {
       all.add(new PresentStage(hosts).sentence());
+    }
+    InstalledCluster cluster = InstalledCluster.of(hosts);
+    if (!cluster.inventories().entries().isEmpty() && !cluster.isInventoryCurrent()) {
+      all.add(
+          "This inventory is not the one that was installed last, and members start with the files"
+              + " that they have. If it changes ports or listeners, run recover without these"
+              + " edits, and install them afterwards.");
     }
     if (!marks.toRebuild().isEmpty()) {
       all.add(

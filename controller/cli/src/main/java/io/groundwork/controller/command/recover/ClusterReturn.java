@@ -141,13 +141,15 @@ record ClusterReturn(
 
   /** Plans the services alone: edits wait for an install, which needs the recovered cluster. */
   private OfServices planStart(PlanContext hosts, UnaryOperator<PhaseList> selection) {
-    ClusterPlan plan =
-        new Planner(context)
-            .plan(
-                selection
-                    .apply(PhaseList.of(context, hosts))
-                    .guardedServices((host, service) -> MemberPhases.running(service.unit())),
-                hosts);
+    List<Phase> phases =
+        selection
+            .apply(PhaseList.of(context, hosts))
+            .guardedServices((host, service) -> MemberPhases.running(service.unit()))
+            .phases()
+            .stream()
+            .map(MemberPhases::withoutMetrics)
+            .toList();
+    ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), hosts);
     return new OfServices(plan, plan);
   }
 
@@ -217,6 +219,7 @@ record ClusterReturn(
         new PhaseList(
             PhaseList.of(context, hosts, hosts.facts().keySet(), members).phases().stream()
                 .map(Phase::withoutChanges)
+                .map(MemberPhases::withoutMetrics)
                 .toList());
     GateRunner gates = new GateRunner(context, phases);
     LiveVerification verification =

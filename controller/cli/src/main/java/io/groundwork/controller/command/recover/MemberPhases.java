@@ -13,6 +13,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
+import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList;
@@ -71,6 +72,7 @@ record MemberPhases(
     List<Phase> all = PhaseList.of(context, hosts, names, components).phases();
     return ClusterAccounts.leaveToInstall(hosts, TopicPhases.leaveTopics(all)).stream()
         .map(this::withoutEdits)
+        .map(MemberPhases::withoutMetrics)
         .toList();
   }
 
@@ -92,6 +94,12 @@ record MemberPhases(
   /** Returns a service that only has to run, whatever files it was started with. */
   static Service running(String unit) {
     return new Service(unit, List.of(), "", "");
+  }
+
+  /** No cluster needs its metrics to serve, and the inventory's may not be installed yet. */
+  static Phase withoutMetrics(Phase phase) {
+    return phase.withGates(
+        phase.gates().stream().filter(gate -> !(gate instanceof MetricServed)).toList());
   }
 
   private Phase withoutEdits(Phase phase) {
