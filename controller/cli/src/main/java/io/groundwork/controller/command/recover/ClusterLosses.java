@@ -253,8 +253,7 @@ record ClusterLosses(
     if (hosts.inventory().keepsStages()) {
       all.add(new PresentStage(hosts).sentence());
     }
-    InstalledCluster cluster = InstalledCluster.of(hosts);
-    if (!cluster.inventories().entries().isEmpty() && !cluster.isInventoryCurrent()) {
+    if (InstalledCluster.of(hosts).hasOtherInventory()) {
       all.add(
           "This inventory is not the one that was installed last, and members start with the files"
               + " that they have. If it changes ports or listeners, run recover without these"

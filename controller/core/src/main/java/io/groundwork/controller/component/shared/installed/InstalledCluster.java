@@ -205,6 +205,11 @@ public final class InstalledCluster {
     return List.copyOf(byText.values());
   }
 
+  /** Checks whether the hosts record another inventory as the last installed one. */
+  public boolean hasOtherInventory() {
+    return !inventories().entries().isEmpty() && !isInventoryCurrent();
+  }
+
   /** Checks whether the inventory is the one that was installed last. */
   public boolean isInventoryCurrent() {
     return results.once(
