@@ -33,6 +33,7 @@ public record Advice(@Json("advice") List<Remedy> remedies) {
     ORIGINAL_ITSELF("If this machine is the original, or has data that no other has, "),
     COPY_UNNEEDED("To set its data aside, "),
     NO_OTHER_COPY("If no other member can be brought back first, "),
+    RESTART_REFUSED("If the restart is refused, "),
     CAUSE_REMOVED("Once the cause is removed, "),
     DATA_DAMAGED("If the cause is in its data, "),
     RETIRED_BY_MISTAKE("If it was retired by mistake, "),

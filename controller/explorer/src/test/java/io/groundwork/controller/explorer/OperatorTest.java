@@ -154,6 +154,19 @@ class OperatorTest {
   }
 
   @Test
+  void aRefusedRestartIsReplacedAsAdvised() throws Exception {
+    take("run: stop");
+    cluster.answer(
+        "install",
+        3,
+        "{event: failed, advice: [{if: always, steps: [run: [restart]]}, {if: restart-refused, steps: [run: [stop, --limit, node3], run: [install]]}]}");
+    cluster.answer("restart", 3);
+    operator.finish();
+    assertThat(cluster.journal)
+        .containsSequence("restart with 384m", "stop --limit node3 with 384m", "install with 384m");
+  }
+
+  @Test
   void adviceThatSucceedsAndIsGivenAgainFails() {
     String advice =
         "{event: failed, advice: [{if: data-lost, steps: [run: [rebuild, --host, node2]]}]}";

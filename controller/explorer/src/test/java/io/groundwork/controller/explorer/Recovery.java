@@ -63,6 +63,11 @@ final class Recovery {
         }
       }
     }
+    if (!succeeded) {
+      for (String command : failure.insteadOfRestart()) {
+        run(inventory, command);
+      }
+    }
     if (!inventory.has("kafka-connect/connectors/sink") && failure.mentions("sink has failed")) {
       run(inventory, "remove --connector sink");
     }

@@ -74,20 +74,30 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
 
   /** Returns the commands of the remedies that apply, from the errors with typed advice. */
   List<String> remedies() {
+    return commandsIf(KNOWN).flatMap(command -> commandsIn("groundwork " + command)).toList();
+  }
+
+  /** Returns the commands that take the place of an advised restart, without the next install. */
+  List<String> insteadOfRestart() {
+    return commandsIf(Set.of(Premise.RESTART_REFUSED))
+        .filter(command -> !command.equals("install"))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<String> commandsIf(Set<Premise> premises) {
     return errors()
         .flatMap(
             event ->
                 AdviceJson.read(event).remedies().stream()
-                    .filter(each -> KNOWN.contains(each.premise()))
+                    .filter(each -> premises.contains(each.premise()))
                     .limit(1))
         .flatMap(remedy -> remedy.steps().stream())
         .flatMap(
             step ->
                 step instanceof AdviceStep.RunCommand run
                     ? Stream.of(String.join(" ", run.arguments()))
-                    : Stream.empty())
-        .flatMap(command -> commandsIn("groundwork " + command))
-        .toList();
+                    : Stream.empty());
   }
 
   private static Stream<String> commandsIn(String text) {

@@ -90,7 +90,9 @@ class MemberHealthTest {
         .singleElement()
         .asString()
         .startsWith("ERROR node1 frozen")
-        .contains("groundwork restart --only kafka --limit node1");
+        .contains(
+            "groundwork restart --only kafka --limit node1",
+            "If the restart is refused, run groundwork stop --only kafka --limit node1, then run groundwork install.");
   }
 
   @Test

@@ -54,13 +54,20 @@ public record FrozenMembers(Map<Route, Finding> byRoute) {
         && attempt.connection().portEndpoint().port() == route.target().port();
   }
 
-  /** Reports a member that does not answer on its own host. */
+  /**
+   * Reports a member that does not answer on its own host. Unlike a restart, its stop needs neither
+   * the inventory's files nor the gates of all other members.
+   */
   public static Finding finding(String component, String host) {
     return Finding.error(
         host,
         "frozen",
         component + ".service runs, but does not answer, not even on its own host",
         "unless it is still starting, the process is suspended, stuck in garbage collection or on a disk, or can take no more connections",
-        Advice.of(AdviceStep.run("restart", "--only", component, "--limit", host)));
+        Advice.of(AdviceStep.run("restart", "--only", component, "--limit", host))
+            .or(
+                Advice.Premise.RESTART_REFUSED,
+                AdviceStep.run("stop", "--only", component, "--limit", host),
+                AdviceStep.run("install")));
   }
 }
