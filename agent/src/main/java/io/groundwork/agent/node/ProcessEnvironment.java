@@ -2,7 +2,9 @@ package io.groundwork.agent.node;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -29,11 +31,11 @@ final class ProcessEnvironment {
   /**
    * Returns the environment as NAME=value. Waits if the process has not executed its program yet.
    *
-   * @throws java.nio.file.NoSuchFileException if the process has ended
+   * @throws NoSuchFileException if the process has ended
    */
   List<String> read() throws IOException {
     long end = System.nanoTime() + PATIENCE_NANOS;
-    String environment = isBeforeExec() ? "" : text("environ");
+    String environment = settledEnvironment();
     while (environment.isEmpty() && System.nanoTime() - end < 0) {
       try {
         Thread.sleep(PAUSE_MILLIS);
@@ -41,9 +43,22 @@ final class ProcessEnvironment {
         Thread.currentThread().interrupt();
         throw new IOException("interrupted", e);
       }
-      environment = isBeforeExec() ? "" : text("environ");
+      environment = settledEnvironment();
     }
     return List.of((environment.isEmpty() ? text("environ") : environment).split("\0"));
+  }
+
+  /** Returns the environment; empty while the process begins or ends. */
+  private String settledEnvironment() throws IOException {
+    try {
+      return isBeforeExec() ? "" : text("environ");
+    } catch (NoSuchFileException | AccessDeniedException e) {
+      throw e;
+    } catch (IOException e) {
+      // Newer kernels answer ESRCH until a process that ends is reaped. An error that lasts is
+      // thrown by the last read.
+      return "";
+    }
   }
 
   private boolean isBeforeExec() throws IOException {

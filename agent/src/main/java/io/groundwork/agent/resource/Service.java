@@ -84,7 +84,8 @@ public record Service(String unit, List<String> inputs, String record, String ma
           ? Optional.empty()
           : restart("started with a different unit file");
     } catch (NoSuchFileException e) {
-      return restart("main process %s ended in the meantime", state.mainPid());
+      // It serves no more, so its next start interrupts nothing.
+      return Optional.of(new Difference(Drift.RUNNING, "ended", "active"));
     }
   }
 

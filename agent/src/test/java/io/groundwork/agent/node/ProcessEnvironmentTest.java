@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,22 @@ class ProcessEnvironmentTest {
   void anEndedProcessIsReported() {
     assertThatThrownBy(() -> new ProcessEnvironment(process.resolve("gone")).read())
         .isInstanceOf(NoSuchFileException.class);
+  }
+
+  /** A directory cannot be read either, like the environment of a process that is not reaped. */
+  @Test
+  void anEndingProcessIsWaitedForUntilItIsGone() throws IOException {
+    Files.writeString(process.resolve("comm"), "java\n");
+    Path environ = Files.createDirectory(process.resolve("environ"));
+    var read = new FutureTask<>(new ProcessEnvironment(process)::read);
+    Thread reader = new Thread(read);
+    reader.start();
+    while (!read.isDone() && reader.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    Files.delete(environ);
+
+    assertThatThrownBy(read::get).hasCauseInstanceOf(NoSuchFileException.class);
   }
 
   /**
