@@ -15,6 +15,7 @@ import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DownloadQuery;
+import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
@@ -84,7 +85,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.HttpStatus.class, q -> SocketQueries.status(q));
     on(LoginQuery.Document.class, q -> ProviderHttp.answer(q));
     on(NodeQuery.Metric.class, q -> SocketQueries.metric(q));
-    on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q));
+    on(NodeQuery.Srvr.class, q -> SocketQueries.srvr(q, EnsembleIdentity::ofThisHost));
     on(NodeQuery.NfsRoundTrip.class, q -> mounts.answer(q));
     on(NfsMountStates.Query.class, q -> new NfsMountProbe(new SystemCommands()).answer(q));
     on(

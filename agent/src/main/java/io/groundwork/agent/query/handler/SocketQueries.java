@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Answers queries that need only a socket. */
@@ -30,27 +31,25 @@ final class SocketQueries {
     }
   }
 
-  static Answer srvr(NodeQuery.Srvr query) {
-    long deadline = System.nanoTime() + query.timeoutMillis() * 1_000_000L;
+  static Answer srvr(NodeQuery.Srvr query, Supplier<EnsembleIdentity> identity) {
     try (Socket socket = new Socket()) {
       open(socket, query.host(), query.port(), query.timeoutMillis());
-      return new Answer.Text(
-          query.isEncrypted() ? srvr(socket, query, deadline) : srvr(socket, deadline));
+      if (!query.isEncrypted()) {
+        return new Answer.Text(reply(socket, query));
+      }
+      socket.setSoTimeout(query.timeoutMillis());
+      try (Socket tls =
+          EnsembleSocket.encrypt(socket, query.host(), query.port(), identity.get())) {
+        return new Answer.Text(reply(tls, query));
+      }
     } catch (IOException e) {
       return failure(query.host(), query.port(), query.timeoutMillis(), e);
     }
   }
 
-  private static String srvr(Socket socket, NodeQuery.Srvr query, long deadline)
-      throws IOException {
-    socket.setSoTimeout(query.timeoutMillis());
-    try (Socket encrypted =
-        EnsembleSocket.encrypt(socket, query.host(), query.port(), EnsembleIdentity.ofThisHost())) {
-      return srvr(encrypted, deadline);
-    }
-  }
-
-  private static String srvr(Socket socket, long deadline) throws IOException {
+  /** The member's time starts here: on a busy host, this process needs seconds to prepare TLS. */
+  private static String reply(Socket socket, NodeQuery.Srvr query) throws IOException {
+    long deadline = System.nanoTime() + query.timeoutMillis() * 1_000_000L;
     socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
     return readAll(socket, deadline, LONGEST);
   }

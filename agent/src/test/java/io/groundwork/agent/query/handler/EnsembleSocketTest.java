@@ -1,10 +1,14 @@
 package io.groundwork.agent.query.handler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EnsembleIdentity;
+import io.groundwork.agent.query.NodeQuery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -23,10 +27,7 @@ class EnsembleSocketTest {
 
   /** Connects to a server that requires a certificate, and returns what it sends. */
   private static String greeting(String name) throws IOException {
-    try (ServerSocket server =
-        EnsembleSocket.context(IDENTITY)
-            .getServerSocketFactory()
-            .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket server = listen()) {
       ((SSLServerSocket) server).setNeedClientAuth(true);
       CompletableFuture<Void> served = CompletableFuture.runAsync(() -> greet(server));
       try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort());
@@ -36,6 +37,17 @@ class EnsembleSocketTest {
         served.exceptionally(error -> null).join();
       }
     }
+  }
+
+  private static ServerSocket listen() throws IOException {
+    return EnsembleSocket.context(IDENTITY)
+        .getServerSocketFactory()
+        .createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  }
+
+  private static EnsembleIdentity identityAfter(int millis) {
+    CompletableFuture<EnsembleIdentity> late = new CompletableFuture<>();
+    return late.completeOnTimeout(IDENTITY, millis, MILLISECONDS).join();
   }
 
   private static void greet(ServerSocket server) {
@@ -49,6 +61,30 @@ class EnsembleSocketTest {
   @Test
   void membersAcceptTheCertificateOfThisHost() throws IOException {
     assertThat(greeting("127.0.0.1")).isEqualTo("hello");
+  }
+
+  @Test
+  void aSlowPreparationOnThisHostDoesNotCountAgainstTheMember() throws IOException {
+    greeting("127.0.0.1"); // The stand-in's own first handshake is slow, too.
+    try (ServerSocket server = listen()) {
+      NodeQuery.Srvr query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), true, 3000);
+      CompletableFuture<Answer> answer =
+          CompletableFuture.supplyAsync(() -> SocketQueries.srvr(query, () -> identityAfter(3000)));
+      try (Socket client = server.accept()) {
+        client.getOutputStream().write(client.getInputStream().readNBytes(4));
+      }
+      assertThat(answer.join()).isEqualTo(new Answer.Text("srvr"));
+    }
+  }
+
+  @Test
+  void aMemberThatIsSilentInTheHandshakeIsReported() throws IOException {
+    try (ServerSocket server = listen()) {
+      NodeQuery.Srvr query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), true, 200);
+      String why = "127.0.0.1:" + query.port() + ": no answer within 200 ms";
+      assertThat(SocketQueries.srvr(query, () -> IDENTITY))
+          .isEqualTo(new Answer.Failure(why, false, SystemError.NO_ANSWER));
+    }
   }
 
   @Test
