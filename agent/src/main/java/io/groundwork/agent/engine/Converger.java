@@ -45,7 +45,7 @@ public final class Converger {
           + " · "
           + ErrorMessages.nextStep(e);
     }
-    Outcome after = driftDetector.observe(resource);
+    Outcome after = driftDetector.observeApplied(resource);
     if (after.error() != null) {
       return after.error();
     }

@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -16,15 +17,18 @@ final class BrokerAgreement {
 
   private BrokerAgreement() {}
 
-  /** Observes a resource until it has no drift. Drift that stays is reported by the caller. */
-  static void await(Resource resource, NodeView node) throws IOException {
+  /** Observes a resource until it has no drift. Returns the drift that it saw last. */
+  static Drift await(Resource resource, NodeView node) throws IOException {
     long end = System.nanoTime() + SPREAD.toNanos();
     int agreeing = 0;
-    while (agreeing < LOOKS && System.nanoTime() < end) {
-      agreeing = resource.observe(node).isEmpty() ? agreeing + 1 : 0;
+    Drift drift;
+    do {
+      drift = resource.observe(node);
+      agreeing = drift.isEmpty() ? agreeing + 1 : 0;
       if (agreeing == 0) {
         LockSupport.parkNanos(PAUSE.toNanos());
       }
-    }
+    } while (agreeing < LOOKS && System.nanoTime() < end);
+    return drift;
   }
 }

@@ -1,7 +1,10 @@
 package io.groundwork.agent.resource;
 
+import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
 import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.resource.drift.Drift;
+import java.io.IOException;
 
 /** A state of a running Kafka process or cluster, which the probe changes. */
 public sealed interface KafkaResource extends Resource
@@ -28,6 +31,14 @@ public sealed interface KafkaResource extends Resource
         ? new Difference(
             what, "unknown until the " + process + " runs", wanted, Difference.Kind.NOT_RUNNING)
         : new Difference(what, "", wanted);
+  }
+
+  /**
+   * Returns the drift that outlasts a change. A broker that has not learned of the change yet can
+   * answer even after others have confirmed it.
+   */
+  default Drift observeApplied(NodeView node) throws IOException {
+    return observe(node).isEmpty() ? Drift.NONE : BrokerAgreement.await(this, node);
   }
 
   /** Returns false: it disappears with the process, or with the data of the cluster. */

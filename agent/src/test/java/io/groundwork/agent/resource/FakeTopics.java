@@ -28,6 +28,11 @@ final class FakeTopics {
   /** The type of query that fails. */
   Class<?> failing = Void.class;
 
+  /** Which read of topics after a change, from 1, reaches a broker that does not know of it yet. */
+  int staleRead;
+
+  private Map<String, TopicState> beforeChange;
+
   void put(String name, int partitions, Map<String, String> own) {
     List<TopicState.Partition> all =
         Collections.nCopies(partitions, new TopicState.Partition(0, BROKERS, BROKERS, List.of()));
@@ -40,7 +45,9 @@ final class FakeTopics {
       return new Answer.Failure("timed out", false);
     }
     if (query instanceof TopicQuery.Describe) {
-      return new TopicAnswer.Topics(BROKERS, Map.copyOf(topics), List.of());
+      boolean isStale = beforeChange != null && --staleRead == 0;
+      return new TopicAnswer.Topics(
+          BROKERS, isStale ? beforeChange : Map.copyOf(topics), List.of());
     }
     if (query instanceof TopicQuery.Measure measure) {
       Map<String, TopicContents> contents = new TreeMap<>();
@@ -51,6 +58,7 @@ final class FakeTopics {
       return new TopicAnswer.Contents(contents);
     }
     if (query instanceof TopicQuery.Change change) {
+      beforeChange = Map.copyOf(topics);
       change.changes().forEach(this::apply);
       return new Answer.Text("done");
     }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares and changes the topics and quotas of a running cluster. */
 class KafkaTopicsTest {
@@ -68,6 +69,15 @@ class KafkaTopicsTest {
     assertThat(outcome.error()).isNull();
     assertThat(cluster.topics).containsOnlyKeys("orders", "other");
     assertThat(cluster.topics.get("orders").own()).containsOnlyKeys("segment.ms", "flush.ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aBrokerThatLearnsOfANewTopicLateDoesNotFailTheRun(int staleRead) {
+    cluster.staleRead = staleRead;
+
+    assertThat(apply(resource(Part.ALL, topic("clicks", 2, Map.of()))).error()).isNull();
+    assertThat(cluster.queries).filteredOn(TopicQuery.Change.class::isInstance).hasSize(1);
   }
 
   @Test
