@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate.StartupProgress;
+import io.groundwork.controller.engine.gate.GateTimeout;
+import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the startup progress of brokers and members from their log messages. */
 class StartupProgressTest {
@@ -34,6 +39,18 @@ class StartupProgressTest {
         .isEqualTo(start("kafka", "broker registered"));
     assertThat(cluster.gates("kafka").stream().filter(g -> g.host() == null))
         .allMatch(g -> g.startupProgress() == null);
+  }
+
+  @Test
+  void everyGateOfAnEncryptedBrokerWaitsForItsStart(@TempDir Path folder) {
+    cluster.set("/components/security", "{encryption: required, authority: " + folder + "/own}");
+    assertThat(FindingText.problems(cluster.preflight("security"))).isEmpty();
+
+    assertThat(cluster.gates("kafka"))
+        .filteredOn(gate -> "node1".equals(gate.host()) && !gate.isPrecondition())
+        .anyMatch(gate -> gate.name().equals("clients accept certificates"))
+        .map(GateTimeout::of)
+        .containsOnly(new GateTimeout(Duration.ofSeconds(90), Duration.ofHours(24), null));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerStartupProgress;
 import io.groundwork.controller.component.kafka.cluster.KeptListener;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.security.GivenCertificates;
@@ -16,7 +17,6 @@ import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.service.StartedProperties;
 import io.groundwork.inventory.value.AddressSyntax;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +47,10 @@ public record ListenersTrusted(Broker broker) implements Gate {
     return broker.name();
   }
 
-  /** The broker runs already, and its listeners take over new files within moments. */
+  /** A recovery checks all gates at once, while the broker may still be loading its logs. */
   @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(15);
+  public StartupProgress startupProgress() {
+    return new BrokerStartupProgress(broker);
   }
 
   @Override
