@@ -98,6 +98,8 @@
           <skipTests>${skipTests}</skipTests>
           <!-- A misspelt suite must not pass. -->
           <failIfNoTests>true</failIfNoTests>
+          <!-- A run without tests would be judged by the summary of an earlier one. -->
+          <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
           <!-- The tests mostly wait, and the optimizing compiler would take its time from the hosts. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <workingDirectory>${tests.directory}</workingDirectory>
