@@ -3,7 +3,6 @@ package io.groundwork.agent.engine;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.resource.KafkaQuotas;
-import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.PlannedFiles;
 import io.groundwork.agent.resource.PlannedTakeovers;
@@ -67,9 +66,7 @@ public final class DriftDetector {
 
   /** Returns the drift of a resource that has just been applied. */
   Outcome observeApplied(Resource resource) {
-    return resource instanceof KafkaResource kafka
-        ? outcome(resource, () -> kafka.observeApplied(view))
-        : observe(resource);
+    return outcome(resource, () -> resource.observeApplied(view));
   }
 
   private static Outcome outcome(Resource resource, DriftQuery driftQuery) {

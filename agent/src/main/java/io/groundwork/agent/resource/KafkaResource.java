@@ -37,6 +37,7 @@ public sealed interface KafkaResource extends Resource
    * Returns the drift that outlasts a change. A broker that has not learned of the change yet can
    * answer even after others have confirmed it.
    */
+  @Override
   default Drift observeApplied(NodeView node) throws IOException {
     return observe(node).isEmpty() ? Drift.NONE : BrokerAgreement.await(this, node);
   }

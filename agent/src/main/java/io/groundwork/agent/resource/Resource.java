@@ -119,6 +119,11 @@ public sealed interface Resource
   /** Returns the differences between the node and this resource. */
   Drift observe(NodeView node) throws IOException;
 
+  /** Returns the differences that remain right after {@link #apply}. */
+  default Drift observeApplied(NodeView node) throws IOException {
+    return observe(node);
+  }
+
   /**
    * Returns the resources that revert this one on a reset. Each of them checks on the node whether
    * Groundwork installed what it finds. Empty for what cannot be told apart from the work of
