@@ -2,6 +2,7 @@ package io.groundwork.agent.query;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -30,10 +31,11 @@ public record EnsembleIdentity(String service) {
     return "/etc/" + service + "/zookeeper-authority.pem";
   }
 
-  /** Returns the files that this host has; those of a member if it has none. */
+  /** Returns the files that this host has, a whole pair first; those of a member if it has none. */
   public static EnsembleIdentity ofThisHost() {
     return ALL.stream()
         .filter(identity -> Files.exists(Path.of(identity.keyPath())))
+        .sorted(Comparator.comparing(each -> Files.notExists(Path.of(each.authorityPath()))))
         .findFirst()
         .orElse(ALL.get(0));
   }

@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.drift.MaskedText;
 import io.groundwork.agent.resource.files.FileModes;
 import io.groundwork.agent.resource.files.Ownership;
+import io.groundwork.agent.resource.files.PemText;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
@@ -138,13 +139,14 @@ public record File(
    * Removes a file that Groundwork wrote, and restores the backup of the file that was there
    * before. The file is recognized by its content or by the notice at its beginning. If it was
    * changed since, a copy is kept with the suffix {@code .kept-by-reset}. Other files are not
-   * touched.
+   * touched. Keys and certificates differ with each renewal, so their issuer identifies them.
    *
    * @param path absolute
    * @param content the content that Groundwork writes
    */
   public record Reverted(String path, String content) implements Resource {
     private static final String MARK = "Written by Groundwork";
+    private static final String CERTIFICATE_MARK = "Valid until ";
     private static final String KEPT = ".kept-by-reset";
     private static final int BEGINNING = 512;
     private static final int MOST = 4 << 20;
@@ -166,7 +168,7 @@ public record File(
                 .comparedBy("unchanged"));
       }
       String beginning = new String(node.read(path, BEGINNING), StandardCharsets.UTF_8);
-      return beginning.contains(MARK)
+      return beginning.contains(MARK) || beginning.startsWith(CERTIFICATE_MARK)
           ? Drift.of(
               new Difference(
                       "present", "changed since Groundwork wrote it", "kept as " + path + KEPT)
@@ -175,6 +177,9 @@ public record File(
     }
 
     private boolean isAsWritten(NodeView node, PathStatus seen) throws IOException {
+      if (path.endsWith(".pem") && PemText.isIssuedByGroundwork(node.text(path, MOST))) {
+        return true;
+      }
       byte[] ours = content.getBytes(StandardCharsets.UTF_8);
       return seen.size() == ours.length && Arrays.equals(node.read(path, ours.length + 1), ours);
     }

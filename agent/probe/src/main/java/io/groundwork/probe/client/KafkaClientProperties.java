@@ -149,23 +149,34 @@ public final class KafkaClientProperties {
 
   /**
    * Returns the first directory with a certificate, preferring one in which neither it nor its CA
-   * has expired. A broker's is renewed only after the gates of the controllers have passed.
+   * is missing, cut off or expired. A broker's files are written only after the gates of the
+   * controllers have passed.
    */
   static String certificateDirectory(List<String> directories) {
     List<String> present =
         directories.stream().filter(each -> Files.exists(Path.of(each, "host.pem"))).toList();
     return present.stream()
-        .filter(each -> !hasExpired(Path.of(each, "host.pem")))
-        .filter(each -> !hasExpired(Path.of(each, "authority.pem")))
+        .filter(each -> isUsable(Path.of(each, "host.pem")))
+        .filter(each -> isUsable(Path.of(each, "authority.pem")))
         .findFirst()
         .orElse((present.isEmpty() ? directories : present).get(0));
   }
 
-  private static boolean hasExpired(Path certificate) {
+  private static boolean isUsable(Path certificate) {
     try {
-      String first = Files.readString(certificate).lines().findFirst().orElse("");
+      String text = Files.readString(certificate);
+      return text.strip().endsWith("-----END CERTIFICATE-----") && !hasExpired(text);
+    } catch (IOException e) {
+      // If no other directory is usable, Kafka's client reports what is wrong with this one.
+      return false;
+    }
+  }
+
+  private static boolean hasExpired(String certificate) {
+    try {
+      String first = certificate.lines().findFirst().orElse("");
       return Instant.parse(first.replace("Valid until ", "")).isBefore(Instant.now());
-    } catch (IOException | DateTimeParseException e) {
+    } catch (DateTimeParseException e) {
       // Kafka's client reads the file next, and reports what is wrong with it.
       return false;
     }

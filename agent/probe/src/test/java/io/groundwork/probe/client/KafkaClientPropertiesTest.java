@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaClientPropertiesTest {
+  private static final String END = "-----END CERTIFICATE-----\n";
+
   @TempDir Path etc;
 
   @ParameterizedTest
@@ -33,8 +35,22 @@ class KafkaClientPropertiesTest {
   @Test
   void aCertificateWhoseAuthorityHasExpiredIsPassedOver() throws IOException {
     List<String> both = List.of(directory("broker", "2999"), directory("controller", "2999"));
-    Files.writeString(etc.resolve("broker/authority.pem"), "Valid until 2001-12-16T00:00:00Z\n");
+    Files.writeString(
+        etc.resolve("broker/authority.pem"), "Valid until 2001-12-16T00:00:00Z\n" + END);
 
+    assertThat(KafkaClientProperties.certificateDirectory(both)).endsWith("controller");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"host.pem", "authority.pem"})
+  void aDirectoryWithACutOffOrMissingFileIsPassedOver(String name) throws IOException {
+    List<String> both = List.of(directory("broker", "2999"), directory("controller", "2999"));
+    Path file = etc.resolve("broker").resolve(name);
+
+    Files.writeString(file, "Valid until 2999-12-16T00:00:00Z\n-----BEGIN");
+    assertThat(KafkaClientProperties.certificateDirectory(both)).endsWith("controller");
+
+    Files.delete(file);
     assertThat(KafkaClientProperties.certificateDirectory(both)).endsWith("controller");
   }
 
@@ -42,7 +58,9 @@ class KafkaClientPropertiesTest {
     Path directory = Files.createDirectory(etc.resolve(name));
     if (lastYear != null) {
       Files.writeString(
-          directory.resolve("host.pem"), "Valid until " + lastYear + "-12-16T00:00:00Z\nkey\n");
+          directory.resolve("host.pem"),
+          "Valid until " + lastYear + "-12-16T00:00:00Z\nkey\n" + END);
+      Files.writeString(directory.resolve("authority.pem"), END);
     }
     return directory.toString();
   }

@@ -7,7 +7,9 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
 import java.util.Base64;
 
 /** Reads the keys and certificates that Groundwork issues. */
@@ -16,6 +18,21 @@ public final class PemText {
   private static final String KEY_END = "-----END PRIVATE KEY-----";
 
   private PemText() {}
+
+  /**
+   * Checks whether all certificates in a text name an authority of Groundwork as their issuer. With
+   * a key, only its own certificate counts: the chain may end at a company's authority.
+   */
+  public static boolean isIssuedByGroundwork(String text) {
+    try {
+      return Arrays.stream(certificates(text))
+          .limit(text.contains(KEY_END) ? 1 : Long.MAX_VALUE)
+          .map(each -> ((X509Certificate) each).getIssuerX500Principal().getName())
+          .allMatch(issuer -> issuer.matches("CN=.+ authority [0-9a-f]{8}"));
+    } catch (GeneralSecurityException notCertificates) {
+      return false;
+    }
+  }
 
   /** Returns the EC key in a text. */
   public static PrivateKey privateKey(String pem) throws GeneralSecurityException {
