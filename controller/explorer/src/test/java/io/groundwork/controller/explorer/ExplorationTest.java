@@ -2,6 +2,7 @@ package io.groundwork.controller.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.IntNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import io.groundwork.controller.lab.Lab;
 import java.io.OutputStream;
@@ -161,6 +162,23 @@ class ExplorationTest {
         .doesNotContain("failover");
     assertThat(Stream.generate(() -> generator.next(late, standby).kind()).limit(200))
         .contains("failover");
+  }
+
+  @Test
+  void aDoubleFaultCostsDataOnlyWithThreeReplicas() throws Exception {
+    InventoryVersion three = World.named("zookeeper").inventory();
+    InventoryVersion two = three.with(Map.of("kafka/topics/orders/replicas", IntNode.valueOf(2)));
+
+    assertThat(doubleFaults(three)).anyMatch(Fault::costsReplicas);
+    assertThat(doubleFaults(two)).isNotEmpty().noneMatch(Fault::costsReplicas);
+  }
+
+  private List<Fault> doubleFaults(InventoryVersion inventory) throws Exception {
+    StepGenerator generator = new StepGenerator(8, new Coverage(results));
+    return Stream.generate(() -> generator.next(List.of(), List.of(inventory)).fault())
+        .limit(200)
+        .filter(fault -> fault != null && fault.second() != null)
+        .toList();
   }
 
   @Test

@@ -107,13 +107,19 @@ final class StepGenerator {
     return kind.fault() != null && random.nextBoolean() ? withSecondFault(step, inventories) : step;
   }
 
-  /** Two brokers lose their data only if a third has every message. */
+  /**
+   * Of two failing brokers, one loses its data only if a third has every message. Otherwise it can
+   * be the last in the ISR, and the repair rightly demands --lose.
+   */
   private Step withSecondFault(Step step, List<InventoryVersion> inventories) {
     Fault first = step.fault();
     String host = any(HOSTS.stream().filter(each -> !each.equals(first.host())).toList());
     boolean hasThreeReplicas =
         inventories.stream()
             .noneMatch(each -> FEW_REPLICAS.matcher(each.at("kafka").toString()).find());
+    if (first.costsReplicas() && !hasThreeReplicas) {
+      return step;
+    }
     Fault second =
         any(
             SECOND_FAULTS.stream()
