@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The files with which a host proves to a ZooKeeper ensemble that it belongs to the cluster, and
@@ -33,9 +34,13 @@ public record EnsembleIdentity(String service) {
 
   /** Returns the files that this host has, a whole pair first; those of a member if it has none. */
   public static EnsembleIdentity ofThisHost() {
+    return among(path -> Files.exists(Path.of(path)));
+  }
+
+  static EnsembleIdentity among(Predicate<String> exists) {
     return ALL.stream()
-        .filter(identity -> Files.exists(Path.of(identity.keyPath())))
-        .sorted(Comparator.comparing(each -> Files.notExists(Path.of(each.authorityPath()))))
+        .filter(identity -> exists.test(identity.keyPath()))
+        .sorted(Comparator.comparing(each -> !exists.test(each.authorityPath())))
         .findFirst()
         .orElse(ALL.get(0));
   }
