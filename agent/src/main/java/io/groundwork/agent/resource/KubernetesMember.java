@@ -9,6 +9,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
+import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ public record KubernetesMember(
   public static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
 
   /** Where etcd keeps its data on a control plane. */
-  public static final String ETCD_DATA = "/var/lib/etcd";
+  public static final String ETCD_DATA = StaticPodManifest.ETCD_DATA;
 
   /**
    * kubeadm init replaces the kubelet's first certificate by this one in kubelet.conf when the API

@@ -68,8 +68,10 @@ record ControlPlaneCommands(Path root, CommandRunner commands, String node, Dura
 
   /** Saves it under another temporary name, so that it can run beside an upgrade. */
   Answer saveEtcd(String file, String temporaryName) throws IOException {
-    String data = StaticPodManifest.read(view(), "etcd").dataDirectory();
-    PathStatus database = data.isEmpty() ? null : view().stat(data + "/member/snap/db");
+    StaticPodManifest etcd = StaticPodManifest.read(view(), "etcd");
+    String data = etcd.hostDataDirectory();
+    PathStatus database =
+        etcd.dataDirectory().isEmpty() ? null : view().stat(data + "/member/snap/db");
     if (database == null) {
       return new Answer.Failure("etcd's manifest names no directory with a database", true);
     }
@@ -84,7 +86,8 @@ record ControlPlaneCommands(Path root, CommandRunner commands, String node, Dura
       }
     }
     try {
-      new EtcdCommands(commands, node, limit).run("snapshot", "save", written);
+      new EtcdCommands(commands, node, limit)
+          .run("snapshot", "save", etcd.dataDirectory() + "/" + temporaryName);
       publish(at(written), at(file));
     } finally {
       for (String rest : List.of(written, written + ".part", file + ".part")) {

@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.EtcdAnswer.NodeFiles;
 import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
@@ -19,7 +20,6 @@ import java.util.List;
 /** Stops a control plane, and gives its etcd the data that {@link EtcdSnapshots} has prepared. */
 record EtcdReplacement(Path root, CommandRunner commands, Duration limit) {
   private static final String KUBELET = "kubelet.service";
-  private static final String MEMBER = KubernetesMember.ETCD_DATA + "/member";
 
   /**
    * An API server waits up to a minute for its clients, whose requests are void after a restore.
@@ -81,19 +81,23 @@ record EtcdReplacement(Path root, CommandRunner commands, Duration limit) {
       throw new IOException("the control plane has been started again");
     }
     ControlPlaneFiles.requireOwn(query.files());
+    NodeFiles files =
+        query.files().isEmpty() ? new ControlPlaneFiles(root).read() : new NodeFiles(query.files());
+    Path data = at(files.manifest("etcd").hostDataDirectory());
+    Path member = data.resolve("member");
     String aside = EtcdQuery.SNAPSHOTS + "/" + query.aside();
     if (Files.exists(at(KubernetesMember.ETCD))) {
       Files.move(
           at(KubernetesMember.ETCD), at(ControlPlaneFiles.PARKED), StandardCopyOption.ATOMIC_MOVE);
     }
     run("sync");
-    if (Files.exists(at(MEMBER))) {
+    if (Files.exists(member)) {
       Path target = EtcdSnapshots.privateDirectory(at(aside)).resolve("member");
-      run("mv", "-T", "--", at(MEMBER).toString(), target.toString());
+      run("mv", "-T", "--", member.toString(), target.toString());
     }
     // The directory itself stays, because it may be a mount point.
-    EtcdSnapshots.privateDirectory(at(KubernetesMember.ETCD_DATA));
-    run("mv", "-T", "--", at(EtcdSnapshots.PREPARED).toString(), at(MEMBER).toString());
+    EtcdSnapshots.privateDirectory(data);
+    run("mv", "-T", "--", at(EtcdSnapshots.PREPARED).toString(), member.toString());
     if (!query.files().isEmpty()) {
       new ControlPlaneFiles(root).replace(query.files(), at(aside));
     }

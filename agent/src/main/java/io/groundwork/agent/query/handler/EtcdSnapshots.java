@@ -6,7 +6,6 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EtcdAnswer;
 import io.groundwork.agent.query.EtcdQuery;
-import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.archive.Digests;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,7 +86,8 @@ record EtcdSnapshots(Path root, CommandRunner commands, Duration limit) {
   /** The snapshot, the new data with a log of 64 MB, and the present data must fit side by side. */
   private void requireRoom(long size) throws IOException {
     NodeView view = new LiveView(root, commands);
-    String present = KubernetesMember.ETCD_DATA + "/member";
+    String present =
+        new ControlPlaneFiles(root).read().manifest("etcd").hostDataDirectory() + "/member";
     long kept =
         view.stat(present) == null
             ? 0

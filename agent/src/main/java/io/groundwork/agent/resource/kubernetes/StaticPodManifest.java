@@ -2,7 +2,9 @@ package io.groundwork.agent.resource.kubernetes;
 
 import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,10 @@ public record StaticPodManifest(String server, String text) {
 
   public static final List<String> SERVERS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+  /** Where kubeadm keeps the data of etcd. */
+  public static final String ETCD_DATA = "/var/lib/etcd";
+
   private static final int LONGEST = 1 << 20;
   private static final String ANNOTATIONS = "  annotations:\n";
   private static final Pattern METADATA = Pattern.compile("(?m)^metadata:\n(  \\w.*\n(?: .*\n)*)");
@@ -55,9 +61,41 @@ public record StaticPodManifest(String server, String text) {
     return find(RENEWED);
   }
 
-  /** Returns the directory with etcd's data; empty for other servers. */
+  /** Returns the directory with etcd's data in its container; empty for other servers. */
   public String dataDirectory() {
     return find(DATA);
+  }
+
+  /**
+   * Returns where etcd's data are on the node. After a restore by hand, the volume often has
+   * another path than its mount.
+   */
+  public String hostDataDirectory() {
+    Path data = Path.of(dataDirectory().isEmpty() ? ETCD_DATA : dataDirectory());
+    List<String> items = List.of(text.split("(?m)^ *- ", -1));
+    String mount =
+        items.stream()
+            .filter(item -> data.startsWith(value(item, "mountPath")))
+            .max(Comparator.comparingInt(item -> value(item, "mountPath").length()))
+            .orElse(null);
+    if (mount == null) {
+      return data.toString();
+    }
+    Path below = Path.of(value(mount, "mountPath")).relativize(data);
+    return items.stream()
+        .filter(
+            item -> item.contains("hostPath:") && value(item, "name").equals(value(mount, "name")))
+        .map(item -> Path.of(value(item, "path"), value(mount, "subPath")).resolve(below))
+        .findFirst()
+        .orElse(data)
+        .toString();
+  }
+
+  /** Returns the first value of a key in an item of a YAML list; empty if it has none. */
+  private static String value(String item, String key) {
+    Matcher found =
+        Pattern.compile("(?m)^[^#\\n]*?\\b" + key + ": +[\"']?([^\\s\"',}]+)").matcher(item);
+    return found.find() ? found.group(1) : "";
   }
 
   /** Returns the value of an option of the server, such as {@code name}; empty if it has none. */

@@ -198,6 +198,24 @@ class EtcdQueriesTest {
     assertThat(at(ASIDE + "/member/snap/db")).hasContent("present");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theDataGoWhereTheManifestThatWillRunHasThem(boolean fromBackup) throws IOException {
+    write(KubernetesMember.ETCD, "    - --data-dir=/srv/etcd\n");
+    write("/srv/etcd/member/snap/db", "moved");
+    List<EtcdAnswer.NodeFile> saved = fromBackup ? files() : List.of();
+    if (fromBackup) {
+      Files.delete(at(KubernetesMember.ETCD));
+    }
+    prepare();
+
+    answer(new EtcdQuery.ReplaceData("before", saved, MILLIS));
+
+    assertThat(at("/srv/etcd/member/snap/db")).hasContent("restored");
+    assertThat(at(ASIDE + "/member/snap/db")).hasContent("moved");
+    assertThat(at(DATABASE)).hasContent("present");
+  }
+
   @Test
   void noFileOutsideOfKubernetesIsWritten() {
     prepare();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Marks the manifests of a control plane with the renewal of their certificates. */
+/** Reads the manifests of a control plane, and marks them with the renewal of the certificates. */
 class StaticPodManifestTest {
   private static final String MARK = "    groundwork-certificates: \"second\"\n";
 
@@ -24,6 +26,41 @@ class StaticPodManifestTest {
 
     assertThat(marked).isEqualTo(manifest("  annotations:\n" + MARK));
     assertThat(marked.renewal()).isEqualTo("second");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/var/lib/etcd, /var/lib/etcd, /var/lib/etcd, /var/lib/etcd",
+    "/var/lib/etcd, /var/lib/etcd, /srv/restored, /srv/restored",
+    "/var/lib/etcd/, /var/lib/etcd, \"/srv/restored/\" # by hand, /srv/restored",
+    "/var/lib/etcd/new, /var/lib/etcd, /srv/etcd, /srv/etcd/new",
+    "/data, /data, /data, /data"
+  })
+  void etcdsDataAreInTheVolumeThatIsMountedThere(
+      String option, String mount, String volume, String expected) {
+    String text =
+        """
+        spec:
+          containers:
+          - command:
+            - --data-dir=%s
+            name: etcd
+            volumeMounts:
+            - {name: all, mountPath: /var}
+            - mountPath: %s
+              name: etcd-data
+          hostNetwork: true
+          volumes:
+          - {name: all, hostPath: {path: /other}}
+          - hostPath:
+              # path: /former
+              path: %s
+              type: DirectoryOrCreate
+            name: etcd-data
+        """
+            .formatted(option, mount, volume);
+
+    assertThat(new StaticPodManifest("etcd", text).hostDataDirectory()).isEqualTo(expected);
   }
 
   @Test

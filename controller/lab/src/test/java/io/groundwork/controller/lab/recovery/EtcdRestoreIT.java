@@ -95,6 +95,12 @@ class EtcdRestoreIT {
     assertThat(lab.asRoot(PLANE, "ls /var/lib/groundwork/etcd-snapshots"))
         .matches("before-restore-\\S+\\s*");
 
+    moveTheDataOfEtcd();
+    tools.run("delete", "secret", "witness");
+    assertThat(operator.restore("--etcd", "--yes").expectExit(0).out())
+        .contains("the present state is saved. To go back");
+    assertWorks("moved");
+
     lab.script("reimage", PLANE).expectExit(0);
     operator
         .restore("--etcd", "--yes", "--host-key", PLANE + "=" + lab.sshFingerprint(PLANE))
@@ -103,6 +109,22 @@ class EtcdRestoreIT {
     assertWorks("second");
     operator.run("install").expectExit(0);
     operator.run("plan").expectExit(0);
+  }
+
+  /** Gives the volume another path, as a restore by hand does. */
+  private void moveTheDataOfEtcd() {
+    lab.asRoot(
+        PLANE,
+        """
+        cd /etc/kubernetes
+        mv manifests/etcd.yaml .
+        timeout 120 bash -c 'while grep -qs "data-di[r]=/var/lib/etcd" /proc/[0-9]*/cmdline; do sleep 0.3; done'
+        cp -a /var/lib/etcd /var/lib/etcd-moved
+        sed -i 's| path: /var/lib/etcd$|&-moved|' etcd.yaml
+        grep -q etcd-moved etcd.yaml
+        mv etcd.yaml manifests/
+        timeout 180 bash -c 'until kubectl --kubeconfig admin.conf get secret witness; do sleep 1; done'
+        """);
   }
 
   private void assertWorks(String service) throws IOException {
