@@ -23,6 +23,36 @@ class AvailabilityRisksTest {
           Objects.requireNonNullElse(
               znodes.answer(query), new Answer.Failure("connection refused", false));
 
+  AvailabilityRisksTest() {
+    for (int id = 0; id < 3; id++) {
+      znodes.put("/kafka/brokers/ids/" + id, "{\"endpoints\":[]}");
+    }
+  }
+
+  @Test
+  void theRestartOfAnUnregisteredBrokerInterruptsNothing() {
+    topic("offline", "[0]");
+    topic("served", "[1]");
+    topic("strict", "[0,2]");
+    config("topics/strict", "2");
+    znodes.remove("/kafka/brokers/ids/0");
+
+    assertThat(risks("node1")).isEmpty();
+    assertThat(risks("node1", "node3")).containsExactly("topics with a single replica: served (1)");
+  }
+
+  @Test
+  void anUnregisteredBrokerRestartsFirstUnlessItIsStillStarting() {
+    PlanContextBuilder cluster = runningCluster();
+    znodes.remove("/kafka/brokers/ids/2");
+    assertThat(cluster.rollingRestartPolicy("kafka").restartOrder(cluster.hosts(), nodeQueries))
+        .containsExactly("node1", "node3", "node2");
+
+    cluster.facts("node2").listener(9092, "kafka.service");
+    assertThat(cluster.rollingRestartPolicy("kafka").restartOrder(cluster.hosts(), nodeQueries))
+        .containsExactly("node2", "node1", "node3");
+  }
+
   @Test
   void aSingleZooKeeperMemberIsReported() {
     assertThat(
@@ -192,11 +222,11 @@ class AvailabilityRisksTest {
     return cluster;
   }
 
-  private List<String> risks(String host) {
+  private List<String> risks(String... hosts) {
     return PlanContextBuilder.threeNodes()
         .brokersHaveRun()
         .rollingRestartPolicy("kafka")
-        .availabilityRisks(List.of(host), nodeQueries)
+        .availabilityRisks(List.of(hosts), nodeQueries)
         .stream()
         .map(Finding::seen)
         .toList();

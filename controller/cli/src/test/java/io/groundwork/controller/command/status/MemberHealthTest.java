@@ -96,6 +96,27 @@ class MemberHealthTest {
   }
 
   @Test
+  void severalFrozenMembersAreStoppedTogether() {
+    scenario
+        .nodes
+        .values()
+        .forEach(
+            node ->
+                node.ports =
+                    target ->
+                        target.port() == 9093 && !target.address().equals("10.77.0.11")
+                            ? new Result(Outcome.SILENT, "failed")
+                            : Result.ANSWERED);
+
+    assertThat(findings())
+        .hasSize(2)
+        .allMatch(
+            each ->
+                each.endsWith(
+                    "Run groundwork stop --only kafka-controller --limit node2,node3, then run groundwork install."));
+  }
+
+  @Test
   void statusCountsNoFrozenMember(@TempDir Path runs) {
     brokerOfNode1(Outcome.SILENT, "node1", "node2", "node3");
     scenario

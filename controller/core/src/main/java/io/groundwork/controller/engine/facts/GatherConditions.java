@@ -134,7 +134,7 @@ public final class GatherConditions {
       List<Finding> findings = new ArrayList<>(routes.largePackets(attempts));
       FrozenMembers frozen = FrozenMembers.behind(attempts, routes);
       attempts.removeIf(frozen::explain);
-      findings.addAll(new LinkedHashSet<>(frozen.byRoute().values()));
+      findings.addAll(frozen.findings());
       return new Connections(attempts, findings);
     } finally {
       joined(

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -83,6 +84,11 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
                 .map(each -> new Route(each.to(), each.to(), each.target()))
                 .distinct()
                 .toList());
+    Set<String> frozen =
+        local.entrySet().stream()
+            .filter(each -> each.getValue().outcome() != Outcome.REJECTED)
+            .map(each -> each.getKey().to())
+            .collect(Collectors.toSet());
     for (Host host : members) {
       List<Route> own =
           failed.keySet().stream()
@@ -91,12 +97,8 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
                       route.to().equals(host.name())
                           && (!route.from().equals(route.to()) || local.containsKey(route)))
               .toList();
-      if (local.entrySet().stream()
-          .anyMatch(
-              each ->
-                  each.getKey().to().equals(host.name())
-                      && each.getValue().outcome() != Outcome.REJECTED)) {
-        findings.add(FrozenMembers.finding(name(), host.name()));
+      if (frozen.contains(host.name())) {
+        findings.add(FrozenMembers.finding(name(), host.name(), frozen));
       } else if (!own.isEmpty()) {
         findings.add(blocked(host.name(), own, Objects.requireNonNull(failed.get(own.get(0)))));
       }

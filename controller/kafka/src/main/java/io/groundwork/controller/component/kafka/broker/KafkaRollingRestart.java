@@ -59,10 +59,12 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
             .findFirst()
             .orElse("");
     Set<Integer> damaged = leavingDeadDisks(hosts, nodeQueries);
+    List<Integer> frozen = listeningUnregistered(hosts, nodeQueries);
     return hosts.stream()
         .map(brokers::brokerOn)
         .sorted(
-            Comparator.<Broker, Boolean>comparing(broker -> !damaged.contains(broker.id()))
+            Comparator.<Broker, Boolean>comparing(broker -> !frozen.contains(broker.id()))
+                .thenComparing(broker -> !damaged.contains(broker.id()))
                 .thenComparing(broker -> rack(broker).equals(last))
                 .thenComparing(KafkaRollingRestart::rack)
                 .thenComparing(broker -> broker.id() == controller)
@@ -77,7 +79,30 @@ record KafkaRollingRestart(Brokers brokers, boolean needsAllHosts, PlanContext p
         .flatMap(all -> ThrottledCopies.begin(run, all, hosts));
   }
 
-  /** These brokers restart first: no other may stop before their replicas are in sync again. */
+  /**
+   * A frozen broker restarts first, because the others would wait for its replicas in vain. One
+   * that does not listen may be recovering its logs, and keeps its place.
+   */
+  private List<Integer> listeningUnregistered(List<String> hosts, NodeQueries nodeQueries) {
+    List<Integer> listening =
+        hosts.stream()
+            .map(brokers::brokerOn)
+            .filter(broker -> broker.process().isListening())
+            .map(Broker::id)
+            .toList();
+    if (hosts.size() < 2 || listening.isEmpty()) {
+      return List.of();
+    }
+    try {
+      Set<Integer> registered = brokers.registry(nodeQueries).endpoints().keySet();
+      return listening.stream().filter(id -> !registered.contains(id)).toList();
+    } catch (UnreadableException e) {
+      // The gates before the restart report why the cluster does not answer.
+      return List.of();
+    }
+  }
+
+  /** These brokers restart next: no other may stop before their replicas are in sync again. */
   private Set<Integer> leavingDeadDisks(List<String> hosts, NodeQueries nodeQueries) {
     List<Integer> dropping =
         hosts.stream()

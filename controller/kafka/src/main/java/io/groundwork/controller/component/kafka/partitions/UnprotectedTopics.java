@@ -47,15 +47,26 @@ public final class UnprotectedTopics {
     List<Finding> all = new ArrayList<>();
     try {
       new UnprotectedTopics(brokers, MinInsyncReplicas.read(brokers, nodeQueries))
-          .evaluate(
-              PartitionStatus.readWithMinimums(brokers, new BrokerSet(ids, false), nodeQueries),
-              all);
+          .evaluate(withoutRegistered(brokers, ids, nodeQueries), all);
       return all;
     } catch (UnreadableException e) {
       return brokers.launches().stream().anyMatch(Launch::isListening)
           ? List.of(unread(brokers.metadataStore(), e.why()))
           : List.of();
     }
+  }
+
+  /**
+   * Counts those of these brokers separately that are registered. A frozen or crashing one serves
+   * nothing that its restart could interrupt. If it returns meanwhile, {@link BrokersCanStop}
+   * protects its topics.
+   */
+  private static PartitionStatus withoutRegistered(
+      Brokers brokers, List<Integer> ids, NodeQueries nodeQueries) throws UnreadableException {
+    PartitionStatus state =
+        PartitionStatus.readWithMinimums(brokers, new BrokerSet(ids, false), nodeQueries);
+    List<Integer> registered = ids.stream().filter(state::isRegistered).toList();
+    return registered.equals(ids) ? state : withoutRegistered(brokers, registered, nodeQueries);
   }
 
   private static Finding unread(MetadataStore store, String why) {
