@@ -9,7 +9,7 @@
   </parent>
   <artifactId>groundwork-kubernetes</artifactId>
   <name>Groundwork Kubernetes</name>
-  <description>Kubernetes, its workloads, and the NFS server for their volumes.</description>
+  <description>Kubernetes and its workloads.</description>
   <properties>
     <tests.directory>${project.basedir}/..</tests.directory>
   </properties>

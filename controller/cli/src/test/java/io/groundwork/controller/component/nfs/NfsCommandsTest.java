@@ -28,15 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs commands on an NFS server and its client. */
 class NfsCommandsTest {
-  private final PlanContextBuilder cluster =
-      PlanContextBuilder.of(
-          """
-          cluster: lab
-          components: {nfs: {exports: [{path: /srv/a, clients: {client: [rw]}}]}}
-          hosts:
-            server: {address: 10.77.0.1, roles: [nfs]}
-            client: {address: 10.77.0.2}
-          """);
+  private final PlanContextBuilder cluster = PlanContextBuilder.nfsServerAndClient();
   @TempDir Path runs;
   private String mountd = "active";
 

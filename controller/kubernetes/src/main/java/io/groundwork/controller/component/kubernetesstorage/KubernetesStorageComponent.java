@@ -23,9 +23,11 @@ import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.kubernetes.StaticVolumes;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
+import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetesstorage.StorageSettings.LocalVolume;
 import io.groundwork.controller.component.nfs.VolumePaths;
+import io.groundwork.controller.component.nfs.VolumeProvider;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -43,7 +45,8 @@ import java.util.function.Function;
  * on their own directories.
  */
 @AutoService(Component.class)
-public final class KubernetesStorageComponent implements KubernetesWorkload, StorageProvider {
+public final class KubernetesStorageComponent
+    implements KubernetesWorkload, StorageProvider, VolumeProvider {
   private static final String NAME = StorageVolumes.NAME;
 
   /**
@@ -87,6 +90,18 @@ public final class KubernetesStorageComponent implements KubernetesWorkload, Sto
   public Optional<String> useOfDirectory(
       PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
     return new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
+  }
+
+  @Override
+  public List<NfsClaim> nfsClaims(PlanContext planContext, NodeQueries nodeQueries) {
+    return VolumeClaim.readAll(new ClusterObjects(planContext, nodeQueries))
+        .orElse(List.of())
+        .stream()
+        .filter(claim -> claim.kind() == VolumeClaim.Kind.NFS)
+        .map(
+            claim ->
+                new NfsClaim(claim.namespace() + "/" + claim.name(), claim.place(), claim.path()))
+        .toList();
   }
 
   private static List<String> paths(Host host) {

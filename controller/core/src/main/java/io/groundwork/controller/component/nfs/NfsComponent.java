@@ -19,7 +19,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
-import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.inventory.ComponentSchema;
@@ -96,7 +95,9 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
       PlanContext planContext, Host host, String path, NodeQueries nodeQueries) {
     return WithdrawnExports.exported(planContext.facts(host)).anyMatch(path::equals)
         ? Optional.of(Exports.PATH + " lists it")
-        : new ClusterObjects(planContext, nodeQueries).describeClaim(host, path);
+        : VolumeProvider.all(planContext)
+            .flatMap(each -> each.useOfDirectory(planContext, host, path, nodeQueries).stream())
+            .findFirst();
   }
 
   @Override

@@ -7,12 +7,9 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
-import io.groundwork.controller.component.kubernetes.ClusterObjects;
-import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds directories that a host exports now and the inventory no longer has. Their data stays. */
@@ -51,17 +48,17 @@ final class WithdrawnExports {
         continue;
       }
       NfsServer server = new NfsServer(planContext, host);
-      Optional<List<VolumeClaim>> claims =
-          VolumeClaim.readAll(new ClusterObjects(planContext, nodeQueries));
+      List<VolumeProvider.NfsClaim> claims =
+          VolumeProvider.all(planContext)
+              .flatMap(each -> each.nfsClaims(planContext, nodeQueries).stream())
+              .toList();
       for (String path : paths) {
         Stream<String> claimed =
-            claims.orElse(List.of()).stream()
+            claims.stream()
                 .filter(
                     claim ->
-                        claim.kind() == VolumeClaim.Kind.NFS
-                            && server.isCalled(claim.place())
-                            && isWithdrawn(host, claim.path(), path))
-                .map(claim -> "the claim " + claim.namespace() + "/" + claim.name());
+                        server.isCalled(claim.server()) && isWithdrawn(host, claim.path(), path))
+                .map(claim -> "the claim " + claim.name());
         // Pods keep running without an API server, also in a cluster that the inventory lacks.
         Stream<String> mounted =
             server.mounts().stream()

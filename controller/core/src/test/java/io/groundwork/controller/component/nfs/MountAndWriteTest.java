@@ -17,15 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MountAndWriteTest {
-  private final PlanContextBuilder cluster =
-      PlanContextBuilder.of(
-          """
-          cluster: lab
-          components: {nfs: {exports: [{path: /srv/a, clients: {client: [rw]}}]}}
-          hosts:
-            server: {address: 10.77.0.1, roles: [nfs]}
-            client: {address: 10.77.0.2}
-          """);
+  private final PlanContextBuilder cluster = PlanContextBuilder.nfsServerAndClient();
   private static final String DENIED = "Permission denied";
 
   private final List<NodeQuery.NfsRoundTrip> trips = new ArrayList<>();

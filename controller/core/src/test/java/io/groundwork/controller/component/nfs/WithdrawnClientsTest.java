@@ -13,15 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WithdrawnClientsTest {
-  private final PlanContextBuilder cluster =
-      PlanContextBuilder.of(
-          """
-          cluster: lab
-          components: {nfs: {exports: [{path: /srv/a, clients: {client: [rw]}}]}}
-          hosts:
-            server: {address: 10.77.0.1, roles: [nfs]}
-            client: {address: 10.77.0.2}
-          """);
+  private final PlanContextBuilder cluster = PlanContextBuilder.nfsServerAndClient();
 
   WithdrawnClientsTest() {
     cluster
