@@ -92,7 +92,7 @@ class InputLimitsTest {
   @ParameterizedTest
   @EnumSource(InputLimit.class)
   void theDocumentationStatesEachLimit(InputLimit limit) throws IOException {
-    assertThat(Files.readString(Path.of("../docs/guides/inventory.md")))
+    assertThat(Files.readString(Path.of("../docs/reference/inventory.md")))
         .contains("| " + String.format(Locale.ROOT, "%,d", limit.most()) + " ");
   }
 }

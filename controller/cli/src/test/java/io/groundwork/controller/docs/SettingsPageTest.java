@@ -23,7 +23,7 @@ class SettingsPageTest {
 
       `groundwork explain SETTING` prints the same. `kafka.heap` stands for `heap` under `components.kafka`, or under `kafka` in the block of a
       host or a group. Names that you choose are left out: `kafka.topics.partitions` is written as `topics: {orders: {partitions: 12}}`. A required
-      setting is required only where its block is used. See also [how to spell values](../guides/inventory.md#spelling-of-values).
+      setting is required only where its block is used. See also [how to spell values](inventory.md#spelling-of-values).
 
       To change a setting, edit the inventory, and run `install`. It either applies the edit, or refuses it before any change, and says what to do
       instead. `plan` says the same. Removing a setting is a change to its default. Members of a cluster [restart one at a time](../guides/changes.md),

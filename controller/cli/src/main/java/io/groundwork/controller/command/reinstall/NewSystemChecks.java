@@ -106,7 +106,7 @@ final class NewSystemChecks {
                   + " free for "
                   + String.join(", ", copied.keySet()),
               "automatic partitioning may give / only 70 GiB and the rest to /home; CIS and STIG kickstart files give /var 3 GiB",
-              "Size that file system in the kickstart file, with room to grow. Or move the data to a disk of its own first (docs/guides/rebuild.md).");
+              "Size that file system in the kickstart file, with room to grow. Or move the data to a disk of its own first (docs/guides/disks.md).");
     }
   }
 
@@ -200,7 +200,7 @@ final class NewSystemChecks {
                 "ZooKeeper does not start with a transaction log that has no snapshot",
                 "Move "
                     + snapshots
-                    + " to a kept disk, too (docs/guides/rebuild.md). "
+                    + " to a kept disk, too (docs/guides/disks.md). "
                     + SurveyChecks.leaveOut(host.name()));
       }
     }

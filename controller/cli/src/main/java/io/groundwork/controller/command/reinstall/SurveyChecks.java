@@ -91,7 +91,7 @@ final class SurveyChecks {
                 .error(
                     use.directory().path() + " would be lost with the system disk",
                     why,
-                    "Move it to a disk of its own (docs/guides/rebuild.md); a topic can get more replicas instead. "
+                    "Move it to a disk of its own (docs/guides/disks.md); a topic can get more replicas instead. "
                         + leaveOut(host)));
   }
 
