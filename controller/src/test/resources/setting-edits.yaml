@@ -194,6 +194,8 @@ clusters:
       - components/kubeadm/labels: {disk: fast}
         components/kubeadm/cluster/endpoint: "api.example.com:6443"
         components/kubeadm/cluster/images: [{file: /dist/images.tar, download: hosts}]
+      - components/kubeadm/cluster/manifests: {web: {file: /dist/web.yaml, download: hosts}}
+        components/kubernetes-storage/default_class: local
       - components/kubeadm/taints: ["kafka=yes:NoSchedule"]
       - components/kubeadm/cluster/network: {file: /dist/network.yaml, download: hosts}
       - components/kubeadm/archives: [{name: helm, archive: /dist/helm.tgz, version: 4.2.0, download: hosts}]

@@ -9,6 +9,10 @@ apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
   name: ${YamlText.quoted(name)}
+  @if(name.equals(storage.defaultClass()))
+  annotations:
+    storageclass.kubernetes.io/is-default-class: "true"
+  @endif
 # The volumes exist already: those below.
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Retain
@@ -29,7 +33,7 @@ spec:
   storageClassName: ${YamlText.quoted(volume.storageClass())}
   capacity:
     storage: ${volume.size().text()}
-  accessModes: [ReadWriteOnce]
+  accessModes: [ReadWriteOnce${volume.isShared() ? ", ReadWriteMany, ReadOnlyMany" : ""}]
   # Data stays when a claim is deleted.
   persistentVolumeReclaimPolicy: Retain
   @if(volume.isNfs())

@@ -28,6 +28,10 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
     }
   }
 
+  /** Lists the existing objects of the manifests in a directory, in the form of {@link Objects}. */
+  record ObjectsOfFiles(String directory, List<String> columns, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
+
   /** Compares a manifest with the cluster, by the API server's own rules. */
   record Differences(String manifest, int timeoutMillis)
       implements KubernetesQuery<ClusterAnswer.Differences>, ReadOnly<ClusterAnswer.Differences> {}

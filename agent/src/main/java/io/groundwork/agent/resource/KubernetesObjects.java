@@ -10,6 +10,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
+import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,6 +29,11 @@ import java.util.stream.Collectors;
  * @param path the file on the node that contains the manifest, written by an earlier resource
  */
 public record KubernetesObjects(String name, String manifest, String path) implements Resource {
+  /** Lists the applied files with Jobs that Kubernetes deletes after their end. */
+  static final String JOBS_RUN = "/etc/kubernetes/groundwork-jobs";
+
+  private static final String EXPIRY = "ttlSecondsAfterFinished";
+  private static final int RETRY_MILLIS = 5_000;
   private static final int KUBECTL_MILLIS = 60_000;
   private static final int LONGEST_FILE = 8 << 20;
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -78,6 +84,12 @@ public record KubernetesObjects(String name, String manifest, String path) imple
               Difference.unanswered(UNKNOWN, result.why(), "as in the manifest")
                   .comparedBy("manifest"));
     }
+    boolean lacksOnlyJobs =
+        result.answer().byObject().entrySet().stream()
+            .allMatch(each -> each.getKey().startsWith("Job ") && each.getValue().isEmpty());
+    if (lacksOnlyJobs && hasRunJobs(node)) {
+      return Drift.NONE;
+    }
     Drift.Collector drift = new Drift.Collector();
     result.answer().byObject().forEach((object, diff) -> drift.add(difference(object, diff)));
     String conflicts = result.answer().conflicts();
@@ -121,8 +133,8 @@ public record KubernetesObjects(String name, String manifest, String path) imple
       checkAll(node, argv);
     }
     CommandResult result = node.run(LIMIT, argv);
-    if (!result.ok() && result.output().contains(NEW_KIND)) {
-      // The manifest defines the type of some of its own objects. It exists now.
+    for (int i = 0; !result.ok() && i < retries(result); i++) {
+      Polling.pause(i == 0 ? 0 : RETRY_MILLIS, "interrupted while the objects were applied");
       result = node.run(LIMIT, argv);
     }
     String conflicts = Kubectl.conflicts(result.output());
@@ -139,6 +151,23 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     if (!result.ok()) {
       throw new IOException("kubectl apply failed: " + Kubectl.problem(result.output()));
     }
+    if (text(node, manifest, path).contains(EXPIRY) && !hasRunJobs(node)) {
+      String paths = text(node, "", JOBS_RUN) + path + "\n";
+      node.write(JOBS_RUN, paths.getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
+    }
+  }
+
+  private boolean hasRunJobs(NodeView node) throws IOException {
+    return text(node, "", JOBS_RUN).lines().anyMatch(path::equals);
+  }
+
+  /** Objects may need a type, a namespace or a webhook that was applied just before them. */
+  private static int retries(CommandResult result) {
+    String output = result.output();
+    if (output.contains("failed calling webhook")) {
+      return 24;
+    }
+    return output.contains(NEW_KIND) || NEW_NAMESPACE.matcher(output).find() ? 2 : 0;
   }
 
   /** Fails if pods with volumes of their own would end, because others may not have their data. */
@@ -172,9 +201,7 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     List<String> argv = new ArrayList<>(apply);
     argv.add("--dry-run=server");
     CommandResult result = node.run(LIMIT, argv);
-    boolean needsOthers =
-        result.output().contains(NEW_KIND) || NEW_NAMESPACE.matcher(result.output()).find();
-    if (!result.ok() && !needsOthers) {
+    if (!result.ok() && retries(result) == 0) {
       throw new IOException("nothing was applied: " + Kubectl.problem(result.output()));
     }
   }

@@ -55,6 +55,7 @@ final class KubernetesCommands {
         KubernetesQuery.Read.class,
         (q, limit) -> text(limit, Kubectl.command("get", "--raw", q.path())));
     on(KubernetesQuery.Objects.class, (q, limit) -> lines(limit, list(q)));
+    on(KubernetesQuery.ObjectsOfFiles.class, (q, limit) -> lines(limit, list(q)));
     on(KubernetesQuery.Differences.class, (q, limit) -> differences(limit, q.manifest()));
     on(JoinCredentials.class, (q, limit) -> credentials(limit, q.config()));
     on(
@@ -124,11 +125,19 @@ final class KubernetesCommands {
     if (!query.selector().isEmpty()) {
       argv.add("--selector=" + query.selector());
     }
-    argv.add(
-        "--output=jsonpath={range .items[*]}{"
-            + String.join("}{\"\\t\"}{", query.columns())
-            + "}{\"\\n\"}{end}");
+    argv.add(table(query.columns()));
     return argv;
+  }
+
+  private static List<String> list(KubernetesQuery.ObjectsOfFiles query) {
+    return Kubectl.command(
+        "get", "--filename=" + query.directory(), "--ignore-not-found", table(query.columns()));
+  }
+
+  private static String table(List<String> columns) {
+    return "--output=jsonpath={range .items[*]}{"
+        + String.join("}{\"\\t\"}{", columns)
+        + "}{\"\\n\"}{end}";
   }
 
   private Answer rolledOut(Duration limit, KubernetesQuery.RolledOut query) throws IOException {

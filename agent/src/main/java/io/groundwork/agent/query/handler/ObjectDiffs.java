@@ -75,7 +75,9 @@ final class ObjectDiffs {
       isSecret = name.startsWith("Secret ") && content.matches("(data|stringData):.*");
     }
     differs |= line.startsWith("+") || line.startsWith("-");
-    text.append(isSecret ? line.replaceFirst("^(. +[^:]+: ).*", "$1" + MASK) : line).append('\n');
+    // A plain 'kubectl apply' leaves a copy of the values in an annotation.
+    String shown = name.startsWith("Secret ") ? line.replaceFirst("\\{\".*", MASK) : line;
+    text.append(isSecret ? line.replaceFirst("^(. +[^:]+: ).*", "$1" + MASK) : shown).append('\n');
   }
 
   private void endObject() {

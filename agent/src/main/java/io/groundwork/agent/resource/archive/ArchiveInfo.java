@@ -68,6 +68,8 @@ public record ArchiveInfo(
     UNVERSIONED_RELEASE,
     /** Any other file, such as a jar, a manifest or an archive of images. */
     OTHER_FILE,
+    /** A file that the user edits. On this machine it needs no digest. */
+    USER_FILE,
     /** A plug-in of Kafka Connect. */
     PLUGIN
   }
@@ -81,7 +83,7 @@ public record ArchiveInfo(
     return switch (content) {
       case RELEASE -> ofRelease(file, false);
       case UNVERSIONED_RELEASE -> ofRelease(file, true);
-      case OTHER_FILE -> ofOtherFile(file);
+      case OTHER_FILE, USER_FILE -> ofOtherFile(file);
       case PLUGIN -> PluginContents.read(file);
     };
   }

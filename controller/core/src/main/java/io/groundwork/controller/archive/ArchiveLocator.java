@@ -1,6 +1,7 @@
 package io.groundwork.controller.archive;
 
 import io.groundwork.agent.download.ArchiveUrl;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.LocalPaths;
@@ -98,7 +99,15 @@ public final class ArchiveLocator {
             spec.shown(), other + " cannot be read: " + e.getMessage(), howToGive(spec));
       }
     }
-    throw unknown(spec);
+    if (spec.content() != ArchiveInfo.Content.USER_FILE) {
+      throw unknown(spec);
+    }
+    try {
+      return ExpectedDigest.sha256(DigestVerifier.digest(file, ExpectedDigest.SHA256));
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          spec.shown(), "it cannot be read: " + e.getMessage(), "Check " + file + ".");
+    }
   }
 
   private static InvalidInputException unknown(ArchiveSpec spec) {

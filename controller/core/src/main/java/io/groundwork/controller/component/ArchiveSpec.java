@@ -130,7 +130,7 @@ public record ArchiveSpec(
 
   /** Checks whether the file is used as it is, such as a manifest. */
   public boolean asIs() {
-    return content == ArchiveInfo.Content.OTHER_FILE;
+    return content == ArchiveInfo.Content.OTHER_FILE || content == ArchiveInfo.Content.USER_FILE;
   }
 
   /** Returns the setting that names the file, for messages. */

@@ -61,6 +61,10 @@ final class ClusterValidation {
     settings.checkShared(validation.podNetwork(), CLUSTER, "pod_network");
     settings.checkShared(validation.range(cluster.serviceNetwork()), CLUSTER, "service_network");
     settings.checkShared(validation.files(), CLUSTER);
+    cluster
+        .manifests()
+        .forEach(
+            (name, file) -> settings.checkShared(manifest(name, file), CLUSTER, "manifests", name));
     settings.check(validation::pods, "pods");
     settings.check(ClusterValidation::labels, "labels");
     settings.check(ClusterValidation::taints, "taints");
@@ -175,6 +179,14 @@ final class ClusterValidation {
     }
     SourceFile network = cluster.network();
     return network == null ? null : SettingRules.digests(network.sha512(), network.sha256());
+  }
+
+  private static @Nullable Violation manifest(String name, SourceFile file) {
+    return name.matches("[\\w-]{1,63}")
+        ? SettingRules.digests(file.sha512(), file.sha256())
+        : new Violation(
+            "'" + name + "' is not a valid name for a manifest",
+            "use letters, digits and hyphens, at most 63");
   }
 
   /** Requires a network for the pods of each node if routes connect them, and none otherwise. */

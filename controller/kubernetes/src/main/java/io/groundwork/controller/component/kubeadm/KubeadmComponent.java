@@ -34,6 +34,7 @@ import io.groundwork.controller.component.kubeadm.cluster.WorkerExit;
 import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
@@ -116,6 +117,7 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     KubeadmPreflight.check(planContext, findings);
+    UserManifests.checkRemoved(planContext, findings);
     checkExpiry(planContext, findings);
   }
 

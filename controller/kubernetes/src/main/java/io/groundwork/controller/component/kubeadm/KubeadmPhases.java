@@ -25,6 +25,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.TemplateModels;
+import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.component.shared.service.KernelRepair;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,6 +63,10 @@ final class KubeadmPhases {
                 phase("Configure", false, List.of(), unlessMember(this::configure)),
                 phase("Start", false, gates(), unlessMember(this::start))));
     phases.addAll(ClusterPhases.of(planContext, isComplete));
+    phases.addAll(UserManifests.upload(planContext));
+    if (!isComplete) {
+      phases.addAll(UserManifests.after(KubeNode.NAME, planContext));
+    }
     return phases;
   }
 

@@ -30,6 +30,7 @@ import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
+import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;
@@ -74,6 +75,7 @@ final class NodeRequirements {
       requirements.request(NodeVersion.requests()).request(ClusterCertificates.requests());
       requirements.inspect(List.of(ClusterUpgrade.SNAPSHOTS.path()));
       cluster.images().forEach(each -> requirements.archive(file("images", each)));
+      UserManifests.sources(host).forEach(requirements::archive);
       SourceFile network = cluster.network();
       if (network != null) {
         requirements.archive(file("network", network));

@@ -31,11 +31,13 @@ final class PodProblems {
 
   private static final String BACK_OFF = "Back-off pulling image \"[^\"]*\"";
 
-  private final WorkloadReady gate;
+  private final String controlPlane;
+  private final String namespace;
   private final NodeQueries nodeQueries;
 
-  PodProblems(WorkloadReady gate, NodeQueries nodeQueries) {
-    this.gate = gate;
+  PodProblems(String controlPlane, String namespace, NodeQueries nodeQueries) {
+    this.controlPlane = controlPlane;
+    this.namespace = namespace;
     this.nodeQueries = nodeQueries;
   }
 
@@ -54,8 +56,8 @@ final class PodProblems {
   }
 
   /** Returns the verdict with the problem of each pod, after a summary. */
-  Verdict explain(String summary) {
-    QueryResult<Answer.Text> list = list("pods", gate.selector(), PodState.COLUMNS);
+  Verdict explain(String selector, String summary) {
+    QueryResult<Answer.Text> list = list("pods", selector, PodState.COLUMNS);
     if (!list.isAnswered()) {
       return new Verdict.NotYet(summary + "; " + list.why());
     }
@@ -74,9 +76,9 @@ final class PodProblems {
 
   private QueryResult<Answer.Text> list(String kind, String selector, List<String> columns) {
     return nodeQueries.ask(
-        gate.controlPlane(),
+        controlPlane,
         new KubernetesQuery.Objects(
-            kind, gate.namespace(), selector, columns, WorkloadReady.KUBECTL_MILLIS));
+            kind, namespace, selector, columns, WorkloadReady.KUBECTL_MILLIS));
   }
 
   private PodProblem problem(PodState pod) {
@@ -102,7 +104,7 @@ final class PodProblems {
 
   private boolean hasWaitedForNode(PodState pod) {
     QueryResult<Answer.Numeric> now =
-        nodeQueries.ask(gate.controlPlane(), new NodeQuery.Clock(WorkloadReady.KUBECTL_MILLIS));
+        nodeQueries.ask(controlPlane, new NodeQuery.Clock(WorkloadReady.KUBECTL_MILLIS));
     if (!now.isAnswered()) {
       return false;
     }

@@ -5,14 +5,17 @@ import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * PersistentVolumes whose directories exist already, and their storage classes: the template model
  * of their manifest.
  *
  * @param title what they are for, for the first lines of the file
+ * @param defaultClass the class of claims that name none
  */
-public record StaticVolumes(String title, List<StaticVolume> volumes) {
+public record StaticVolumes(
+    String title, List<StaticVolume> volumes, @Nullable String defaultClass) {
   /**
    * One volume.
    *
@@ -28,12 +31,13 @@ public record StaticVolumes(String title, List<StaticVolume> volumes) {
       String path,
       String server,
       String node,
-      String purpose) {
+      String purpose,
+      boolean isShared) {
     /** Returns a volume for a directory that a host exports over NFS. */
     public static StaticVolume ofExport(
-        Host server, String path, String storageClass, Quantity size) {
+        Host server, String path, String storageClass, Quantity size, boolean isShared) {
       return new StaticVolume(
-          name(server, path), storageClass, size, path, server.address(), "", "");
+          name(server, path), storageClass, size, path, server.address(), "", "", isShared);
     }
 
     /** Returns a volume for a directory of a node. */
@@ -46,7 +50,8 @@ public record StaticVolumes(String title, List<StaticVolume> volumes) {
           path,
           "",
           KubernetesCluster.nodeName(host),
-          purpose);
+          purpose,
+          false);
     }
 
     static String name(Host host, String path) {

@@ -94,15 +94,15 @@ public record WorkloadReady(
     // A Deployment keeps the old pod until the new one is ready.
     boolean hasOldPods = number(cells[6]) > wanted;
     if (ready < wanted || hasOldPods) {
-      return new PodProblems(this, nodeQueries)
-          .explain(hasOldPods ? text + ", but not yet with the new configuration" : text);
+      return new PodProblems(controlPlane, namespace, nodeQueries)
+          .explain(selector, hasOldPods ? text + ", but not yet with the new configuration" : text);
     }
     return updated < wanted
         ? new Verdict.NotYet(text + ", " + updated + " with the new configuration")
         : new Verdict.Pass(text);
   }
 
-  private static int number(String text) {
+  static int number(String text) {
     return text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
   }
 }

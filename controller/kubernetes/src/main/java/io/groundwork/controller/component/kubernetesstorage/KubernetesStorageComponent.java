@@ -23,6 +23,7 @@ import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.kubernetes.StaticVolumes;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
+import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetesstorage.StorageSettings.LocalVolume;
@@ -157,11 +158,21 @@ public final class KubernetesStorageComponent
         ? List.of()
         : List.of(
             new ManifestFile(
-                NAME + ".yaml", new StaticVolumes("Persistent volumes", volumes).manifest()));
+                NAME + ".yaml",
+                new StaticVolumes(
+                        "Persistent volumes", volumes, StorageVolumes.defaultClass(inventory))
+                    .manifest()));
   }
 
   @Override
   public List<Phase> phases(PlanContext planContext) {
+    List<Phase> phases = new ArrayList<>(installedPhases(planContext));
+    phases.addAll(UserManifests.after(NAME, planContext));
+    return phases;
+  }
+
+  @Override
+  public List<Phase> installedPhases(PlanContext planContext) {
     Map<String, List<Resource>> resources = new TreeMap<>();
     Map<String, List<String>> directories = new TreeMap<>();
     for (Host host : planContext.hostsWith(NAME)) {

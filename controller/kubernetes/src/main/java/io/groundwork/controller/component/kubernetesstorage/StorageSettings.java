@@ -1,11 +1,13 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
 import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
 
 import io.groundwork.controller.component.kubernetes.Quantity;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of the volumes that hosts with the role kubernetes-storage provide. */
 public record StorageSettings(
@@ -24,7 +26,10 @@ public record StorageSettings(
             note =
                 "Added: a further volume. Removed, or another path: the former volume and its files stay, and pods keep their claims.",
             see = "docs/guides/kubernetes-workloads.md#the-datas-lifetime")
-        List<LocalVolume> local) {
+        List<LocalVolume> local,
+    @Setting(doc = "Storage class for claims that name none; one of those above.")
+        @OnChange(NO_RESTART)
+        @Nullable String defaultClass) {
 
   /** The volumes on the exports below a directory. */
   record NfsVolumes(
@@ -32,7 +37,11 @@ public record StorageSettings(
           String storageClass,
       @Setting(doc = "Size of each volume for Kubernetes, such as 10Gi.", required = true)
           Quantity size,
-      @Setting(doc = "Only exports below this directory.", value = "/") String below) {
+      @Setting(doc = "Only exports below this directory.", value = "/") String below,
+      @Setting(
+              doc = "Whether claims for several pods get them, too: ReadWriteMany, ReadOnlyMany.",
+              value = "false")
+          boolean shared) {
 
     boolean contains(String path) {
       return below.equals("/") || path.equals(below) || path.startsWith(below + "/");

@@ -62,6 +62,19 @@ final class StorageValidation {
       }
     }
     checkNames(inventory, problems);
+    settings.check(host -> defaultClass(inventory, of(host).defaultClass()), "default_class");
+  }
+
+  private static @Nullable Violation defaultClass(Inventory inventory, @Nullable String name) {
+    if (name != null && !name.equals(StorageVolumes.defaultClass(inventory))) {
+      return new Violation("the hosts have different default classes", "set it under components");
+    }
+    List<String> classes =
+        StorageVolumes.of(inventory).stream().map(StaticVolume::storageClass).distinct().toList();
+    return name == null || classes.contains(name)
+        ? null
+        : new Violation(
+            "no volume has the storage class " + name, "use one of: " + String.join(", ", classes));
   }
 
   private static StorageSettings of(Host host) {

@@ -46,6 +46,14 @@ public final class StorageVolumes {
         .flatMap(volumes -> exports(host).filter(export -> volumes.contains(export.path())));
   }
 
+  static @Nullable String defaultClass(Inventory inventory) {
+    return inventory.with(NAME).stream()
+        .map(host -> settings(host).defaultClass())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Returns all volumes. They are the same in any order of the hosts. */
   static List<StaticVolume> of(Inventory inventory) {
     List<StaticVolume> volumes = new ArrayList<>();
@@ -55,7 +63,11 @@ public final class StorageVolumes {
           if (exported.contains(export.path())) {
             volumes.add(
                 StaticVolume.ofExport(
-                    host, export.path(), exported.storageClass(), exported.size()));
+                    host,
+                    export.path(),
+                    exported.storageClass(),
+                    exported.size(),
+                    exported.shared()));
           }
         }
       }

@@ -83,7 +83,7 @@ record PulsarVolumes(PulsarSettings settings, List<Host> hosts) {
         ---
         """
             .formatted(settings.namespace())
-        + new StaticVolumes("Volumes of Pulsar", volumes).manifest();
+        + new StaticVolumes("Volumes of Pulsar", volumes, null).manifest();
   }
 
   /** Refuses another namespace or directory than that of the volumes in use. */

@@ -71,4 +71,19 @@ class KubernetesStorageTest {
     onNfs.set("/components/nfs/versions", "[3, 4]");
     assertThat(onNfs.preflight("kubernetes-storage")).isEmpty();
   }
+
+  @Test
+  void volumesAreSharedAndTheDefaultOnlyIfTheInventorySaysSo() {
+    PlanContextBuilder onNfs = PlanContextBuilder.example("kafka-on-kubernetes-nfs.yaml");
+    assertThat(manifest(onNfs)).doesNotContain("Many", "is-default-class");
+    onNfs.set(
+        "/components/kubernetes-storage",
+        "{default_class: all, nfs: [{storage_class: all, size: 10Gi, shared: true}]}");
+    assertThat(manifest(onNfs))
+        .contains("[ReadWriteOnce, ReadWriteMany, ReadOnlyMany]", "is-default-class: \"true\"");
+  }
+
+  private static String manifest(PlanContextBuilder cluster) {
+    return new KubernetesStorageComponent().manifests(cluster.inventory()).get(0).text();
+  }
 }

@@ -26,7 +26,6 @@ import java.util.function.Function;
 
 /** Defines how prepared machines become a cluster, and in which order: see {@link #all()}. */
 public final class ClusterPhases {
-  private static final int SHORT = 12;
 
   private final PlanContext planContext;
   private final KubernetesCluster cluster;
@@ -156,8 +155,7 @@ public final class ClusterPhases {
 
   /** Returns the manifest of the pod network, in a directory that is named after its digest. */
   private static List<Resource> objects(ArchiveFile file) {
-    String directory =
-        KubernetesCluster.manifests() + "/network-" + file.digest().substring(0, SHORT);
+    String directory = KubernetesCluster.manifests() + "/network-%.12s".formatted(file.digest());
     String name = "network.yaml";
     return List.of(
         new Directory(KubernetesCluster.manifests(), "root", "root", "0700", false),

@@ -9,6 +9,7 @@ import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of the Kubernetes cluster that Groundwork creates with kubeadm. */
@@ -47,7 +48,15 @@ public record KubernetesClusterSettings(
             value = NO_RESTART,
             note = "Further images are imported.",
             see = "docs/guides/kubernetes.md#install-without-internet-access")
-        List<SourceFile> images) {
+        List<SourceFile> images,
+    @Setting(
+            doc = "Your own manifests by name. They are applied in this order, and awaited.",
+            value = "{}")
+        @OnChange(
+            value = DEPENDS,
+            note = "Added or changed: applied. Removed: a warning, and its objects stay.",
+            see = "docs/guides/kubernetes-manifests.md")
+        Map<String, SourceFile> manifests) {
 
   /** The registry of the Kubernetes project. */
   public static final String REGISTRY = "registry.k8s.io";

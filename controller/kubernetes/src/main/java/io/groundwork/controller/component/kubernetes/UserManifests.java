@@ -1,0 +1,152 @@
+package io.groundwork.controller.component.kubernetes;
+
+import io.groundwork.agent.resource.KubernetesObjects;
+import io.groundwork.agent.resource.ProgramFile;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
+import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Applies {@code cluster.manifests}, and never deletes their objects. Every control plane keeps the
+ * files, so that any of them can take the place of the first.
+ */
+public final class UserManifests {
+  private static final String PREFIX = "manifest-";
+  private static final String STORAGE = "kubernetes-storage";
+
+  private UserManifests() {}
+
+  /** Returns the files that a node gets. */
+  public static List<ArchiveSpec> sources(Host host) {
+    KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
+    return cluster == null || !KubeNode.settings(host).controlPlane()
+        ? List.of()
+        : cluster.manifests().entrySet().stream()
+            .map(each -> source(each.getKey(), each.getValue()))
+            .toList();
+  }
+
+  private static ArchiveSpec source(String name, SourceFile file) {
+    String place = KubeNode.NAME + ".cluster.manifests." + name;
+    ArchiveInfo.Content content = ArchiveInfo.Content.USER_FILE;
+    return new ArchiveSpec(
+        place, null, file.file(), file.sha512(), file.sha256(), null, content, file.download());
+  }
+
+  /**
+   * Returns a phase for each manifest, if they follow this component: the volumes, which their pods
+   * may claim, or else the cluster. A repair does not depend on them.
+   */
+  public static List<Phase> after(String component, PlanContext planContext) {
+    String last = planContext.inventory().with(STORAGE).isEmpty() ? KubeNode.NAME : STORAGE;
+    Host first = WorkloadPhases.controlPlane(planContext).orElse(null);
+    if (first == null || !component.equals(last) || planContext.isRepair()) {
+      return List.of();
+    }
+    List<Phase> phases = new ArrayList<>();
+    files(planContext)
+        .forEach(
+            (name, file) -> {
+              Resource objects =
+                  new KubernetesObjects("manifest " + name, "", file.path() + "/" + file.program());
+              Gate ready = new ManifestReady(component, first.name(), name, file.path(), true);
+              phases.add(
+                  new Phase(component, "Manifests", Map.of(first.name(), List.of(objects)))
+                      .withGates(List.of(ready)));
+            });
+    return phases;
+  }
+
+  /** Returns the phase that brings the files to the control planes; none without manifests. */
+  public static List<Phase> upload(PlanContext planContext) {
+    if (listed(planContext).isEmpty()) {
+      return List.of();
+    }
+    List<Resource> resources = new ArrayList<>(List.of(WorkloadPhases.directory()));
+    resources.addAll(files(planContext).values());
+    Map<String, List<Resource>> work = new LinkedHashMap<>();
+    controlPlanes(planContext).forEach(host -> work.put(host.name(), resources));
+    return List.of(new Phase(KubeNode.NAME, "Manifests", work));
+  }
+
+  /** Warns of manifests that the control planes have, and the inventory lacks. */
+  public static void checkRemoved(PlanContext planContext, Findings findings) {
+    Map<String, List<String>> hosts = new TreeMap<>();
+    for (Host host : controlPlanes(planContext)) {
+      Stream.ofNullable(planContext.facts(host).file(KubernetesCluster.manifests()))
+          .flatMap(directory -> directory.entries().stream())
+          .filter(entry -> entry.matches(PREFIX + "[\\w-]+"))
+          .map(entry -> entry.substring(PREFIX.length()))
+          .filter(name -> !listed(planContext).containsKey(name))
+          .forEach(name -> hosts.computeIfAbsent(name, key -> new ArrayList<>()).add(host.name()));
+    }
+    hosts.forEach(
+        (name, having) ->
+            findings.add(
+                Finding.warning(
+                    null,
+                    "removed-manifest",
+                    "the inventory no longer has the manifest " + name,
+                    "its objects stay, because deleting them can delete data",
+                    "If they should go, run 'kubectl --kubeconfig=%s delete -f %s'. To end this warning, delete that directory on %s."
+                        .formatted(Kubectl.ADMIN, directory(name), String.join(", ", having)))));
+  }
+
+  /**
+   * A file is named after its digest, so that a plan never compares the objects with an old one.
+   */
+  private static Map<String, ProgramFile> files(PlanContext planContext) {
+    Map<String, ProgramFile> files = new LinkedHashMap<>();
+    listed(planContext)
+        .forEach(
+            (name, source) -> {
+              ArchiveFile file = planContext.archive(source.file());
+              String stored = "%.12s.yaml".formatted(file.digest());
+              files.put(
+                  name,
+                  new ProgramFile(
+                      directory(name),
+                      stored,
+                      false,
+                      file.name(),
+                      file.algorithm(),
+                      file.digest(),
+                      file.size()));
+            });
+    return files;
+  }
+
+  private static Map<String, SourceFile> listed(PlanContext planContext) {
+    return KubernetesCluster.of(planContext)
+        .map(cluster -> cluster.settings().manifests())
+        .orElse(Map.of());
+  }
+
+  private static List<Host> controlPlanes(PlanContext planContext) {
+    return planContext.hostsWith(KubeNode.NAME).stream()
+        .filter(host -> KubeNode.settings(host).controlPlane())
+        .toList();
+  }
+
+  private static String directory(String name) {
+    return KubernetesCluster.manifests() + "/" + PREFIX + name;
+  }
+}
