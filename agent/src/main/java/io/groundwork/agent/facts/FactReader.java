@@ -106,6 +106,8 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
     String path = request.path();
     if (request instanceof FileLines) {
       return regularFile(path);
+    } else if (request instanceof FactRequest.PrivateFile) {
+      return regularFile(view.realPath(path));
     } else if (request instanceof DirectoryLines) {
       return files(path);
     } else if (request instanceof FactRequest.DataState) {

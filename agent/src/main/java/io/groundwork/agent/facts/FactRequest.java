@@ -34,6 +34,9 @@ public sealed interface FactRequest<A> {
   /** A file's whole text. It leaves the node, so do not request files with passwords or keys. */
   record WholeFile(String path) implements OfPath<Fact.FileText>, OfText {}
 
+  /** The whole text of an operator's file, also behind a link. No report shows it. */
+  record PrivateFile(String path) implements OfPath<Fact.FileText>, OfText {}
+
   /** The lines of a regular file that have a beginning. The others may hold secrets. */
   record FileLines(String path, String beginning) implements OfPath<Fact.FileText>, OfText {
     public static FileLines all(String path) {

@@ -31,6 +31,10 @@ import java.util.List;
 public record File(
     String path, String content, String owner, String group, String mode, List<String> secrets)
     implements Resource {
+  /** Stands at the beginning of each of our files whose format has comments. */
+  public static final String MARK = "Written by Groundwork";
+
+  private static final int BEGINNING = 512;
   private static final int OTHERS_READ = 0004;
 
   public File {
@@ -46,6 +50,10 @@ public record File(
   /** Returns a record of Groundwork, which only root can read. */
   public static File ofRecord(String path, String text) {
     return new File(path, text, "root", "root", "0600", false);
+  }
+
+  public static boolean hasMark(String text) {
+    return text.substring(0, Math.min(BEGINNING, text.length())).contains(MARK);
   }
 
   @Override
@@ -145,10 +153,10 @@ public record File(
    * @param content the content that Groundwork writes
    */
   public record Reverted(String path, String content) implements Resource {
-    private static final String MARK = "Written by Groundwork";
+
     private static final String CERTIFICATE_MARK = "Valid until ";
     private static final String KEPT = ".kept-by-reset";
-    private static final int BEGINNING = 512;
+
     private static final int MOST = 4 << 20;
 
     @Override

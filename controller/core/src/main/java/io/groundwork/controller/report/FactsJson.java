@@ -47,7 +47,7 @@ public record FactsJson(
 
   private static void add(Map<String, FileJson> files, FactRequest<?> request, FactAnswer answer) {
     String path = request instanceof FactRequest.OfPath<?> ofPath ? ofPath.path() : "";
-    FileFact file = answer.file();
+    FileFact file = request instanceof FactRequest.PrivateFile ? null : answer.file();
     if (file != null) {
       String name = path;
       String text = answer.optionalText().orElse("");

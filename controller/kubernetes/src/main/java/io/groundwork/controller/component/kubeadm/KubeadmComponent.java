@@ -190,8 +190,7 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
 
   @Override
   public List<Phase> installedPhases(PlanContext planContext) {
-    boolean isManaged = KubernetesCluster.of(planContext).isPresent();
-    return new KubeadmPhases(planContext, isManaged).all();
+    return new KubeadmPhases(planContext, true).all();
   }
 
   /** Returns none, because Groundwork does not stop the nodes of a cluster. */

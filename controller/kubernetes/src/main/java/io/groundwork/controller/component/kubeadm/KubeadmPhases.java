@@ -14,6 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPhases;
+import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
 import io.groundwork.controller.component.kubeadm.machine.KubeadmPreflightGate;
@@ -37,16 +38,18 @@ import java.util.function.Function;
 final class KubeadmPhases {
   private final PlanContext planContext;
   private final List<KubeNode> machines;
+  private final boolean isReverted;
   private final boolean isComplete;
 
   /**
-   * @param isComplete whether to include what is installed, but not changed any more, on machines
-   *     that have joined a cluster
+   * @param isReverted whether a reset takes the phases back. In a cluster of the inventory, they
+   *     then include what is not changed any more on its members
    */
-  KubeadmPhases(PlanContext planContext, boolean isComplete) {
+  KubeadmPhases(PlanContext planContext, boolean isReverted) {
     this.planContext = planContext;
     this.machines = KubeNode.all(planContext);
-    this.isComplete = isComplete;
+    this.isReverted = isReverted;
+    this.isComplete = isReverted && KubernetesCluster.of(planContext).isPresent();
   }
 
   List<Phase> all() {
@@ -141,7 +144,7 @@ final class KubeadmPhases {
       work.add(given(kubeNode, each).links());
     }
     work.addAll(new KubeletFiles(kubeNode).all());
-    work.addAll(new ContainerRuntimePlan(planContext, kubeNode).files());
+    work.addAll(new ContainerRuntimePlan(planContext, kubeNode).files(isReverted));
     return work;
   }
 

@@ -8,6 +8,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
+import io.groundwork.controller.component.kubeadm.machine.ContainerdConfig;
 import io.groundwork.controller.component.kubeadm.machine.DaemonJson;
 import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
 import io.groundwork.controller.component.kubeadm.machine.EndOfLifeCheck;
@@ -212,6 +213,9 @@ final class KubeadmPreflight {
   }
 
   private void runtimeFiles() {
+    if (!kubeNode.usesDocker()) {
+      new ContainerdConfig(kubeNode).check(check("containerd-settings"));
+    }
     String problem = kubeNode.usesDocker() ? DaemonJson.problem(kubeNode) : null;
     if (problem != null) {
       check("docker-settings")

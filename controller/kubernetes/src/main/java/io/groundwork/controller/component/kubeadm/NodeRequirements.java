@@ -14,6 +14,8 @@ import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.PodNetworkLeftovers;
+import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
+import io.groundwork.controller.component.kubeadm.machine.ContainerdConfig;
 import io.groundwork.controller.component.kubeadm.machine.DaemonJson;
 import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
@@ -54,6 +56,8 @@ final class NodeRequirements {
             .request(InstalledMachine.KUBERNETES_REQUESTS)
             .request(ClusterEdits.requests())
             .request(NameServers.requests())
+            .request(ContainerdConfig.PRESENT, ContainerdConfig.ORIGINAL, DaemonJson.ORIGINAL)
+            .request(RoutedNetwork.UNIT_FILE)
             .request(new FactRequest.NetworkCard(host.address()), DaemonJson.REQUEST);
     String version = KubeNode.settings(host).version().toString();
     for (ProgramArchive each : KubeNode.settings(host).archivesOfNode()) {

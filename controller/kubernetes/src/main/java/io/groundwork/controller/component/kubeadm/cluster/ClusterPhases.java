@@ -143,7 +143,7 @@ public final class ClusterPhases {
       if (!isReverted) {
         work.add(routed(host).plugins());
       }
-      work.addAll(routed(host).resources());
+      work.addAll(routed(host).resources(isReverted));
     } else if (host.equals(first)) {
       work.addAll(objects(planContext.archive(manifest.file())));
     }

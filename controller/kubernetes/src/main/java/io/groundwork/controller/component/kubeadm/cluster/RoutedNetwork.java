@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.PodRoutes;
 import io.groundwork.agent.resource.Resource;
@@ -31,6 +32,13 @@ public record RoutedNetwork(
   /** The units that set and repair it. */
   public static final List<String> UNITS = List.of(KubeNode.NETWORK_UNIT, TIMER.service());
 
+  public static final WholeFile UNIT_FILE =
+      new WholeFile("/etc/systemd/system/" + KubeNode.NETWORK_UNIT);
+
+  /** What the unit had up to release 1.4.0 in place of the script. */
+  private static final String RELEASED_LINES =
+      "(?m)^(# Outside of the cluster|Exec\\w+=-?/usr/bin/env (ip route replace|iptables -w -t nat)).*\n";
+
   private static final String SCRIPT = Templates.verbatim(RoutedNetwork.class, "pod-network.sh");
 
   /** Returns the settings of the network plugins, which connect a pod to its node. */
@@ -41,11 +49,10 @@ public record RoutedNetwork(
   }
 
   /** The timer comes last, so that a reset stops it before it removes the routes. */
-  List<Resource> resources() {
+  List<Resource> resources(boolean isReverted) {
     List<Resource> work =
         new ArrayList<>(TIMER.files(planContext.facts(host), script(other -> true)));
-    work.add(
-        new Unit(KubeNode.NETWORK_UNIT, Templates.render("kubeadm/pod-network.service", TIMER)));
+    work.add(new Unit(KubeNode.NETWORK_UNIT, unit(isReverted)));
     work.add(new Service(KubeNode.NETWORK_UNIT, List.of(), "", ""));
     work.add(new PodRoutes(settings.podNetwork().text(), gateways(other -> true)));
     work.add(TIMER.started());
@@ -57,6 +64,17 @@ public record RoutedNetwork(
    */
   List<String> checkCommand() {
     return List.of("sh", "-c", script(this::mayHavePods), TIMER.subject(), "check");
+  }
+
+  /** A reset must not take an earlier release's unit for an edited one. */
+  private String unit(boolean isReverted) {
+    String unit = Templates.render("kubeadm/pod-network.service", TIMER);
+    String frame = unit.replaceAll("(?m)^Exec.*\n", "");
+    return planContext
+        .facts(host)
+        .text(UNIT_FILE)
+        .filter(found -> isReverted && found.replaceAll(RELEASED_LINES, "").equals(frame))
+        .orElse(unit);
   }
 
   private boolean mayHavePods(Host node) {

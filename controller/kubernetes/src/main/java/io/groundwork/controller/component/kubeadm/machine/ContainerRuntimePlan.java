@@ -15,7 +15,6 @@ import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
 import io.groundwork.controller.component.kubeadm.node.TemplateModels;
-import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +22,8 @@ import java.util.Optional;
 /** Configures the container runtime and its service. */
 public final class ContainerRuntimePlan {
   public static final String DAEMON_JSON = "/etc/docker/daemon.json";
-  private static final String CONFIG_TOML = "/etc/containerd/config.toml";
+
   private static final String CRICTL = "/etc/crictl.yaml";
-  private static final String MARK = "Written by Groundwork";
 
   private final PlanContext planContext;
   private final KubeNode kubeNode;
@@ -35,9 +33,12 @@ public final class ContainerRuntimePlan {
     this.kubeNode = kubeNode;
   }
 
-  public List<Resource> files() {
+  /**
+   * @param isReverted whether a reset takes the files back
+   */
+  public List<Resource> files(boolean isReverted) {
     List<Resource> files = new ArrayList<>();
-    files.addAll(kubeNode.usesDocker() ? docker() : containerd());
+    files.addAll(kubeNode.usesDocker() ? docker(isReverted) : containerd(isReverted));
     String endpoint =
         "unix://"
             + (kubeNode.usesDocker() ? "/var/run/dockershim.sock" : KubeNode.CONTAINERD_SOCKET);
@@ -57,33 +58,23 @@ public final class ContainerRuntimePlan {
     return new Service(unit(), inputs(), record(), "");
   }
 
-  private List<Resource> containerd() {
+  private List<Resource> containerd(boolean isReverted) {
+    ContainerdConfig config = new ContainerdConfig(kubeNode);
     List<Resource> files = new ArrayList<>();
     files.add(directory("/etc/containerd"));
-    files.add(new FileBackup(CONFIG_TOML, MARK));
-    files.add(file(CONFIG_TOML, Templates.render("kubeadm/containerd.toml", settings())));
+    files.add(new FileBackup(ContainerdConfig.PATH, File.MARK));
+    files.add(isReverted ? config.unedited() : config.wanted());
     if (kubeNode.settings().archive(Name.CONTAINERD).isPresent()) {
-      String text = Templates.render("kubeadm/containerd.service", settings());
+      String text = Templates.render("kubeadm/containerd.service", config.model(config.isModern()));
       files.add(new Unit("containerd.service", text));
     }
     return files;
   }
 
-  private TemplateModels.Containerd settings() {
-    // The version of a packaged containerd is unknown (1.3 or later), so it gets the older format,
-    // which 2.0 reads, too.
-    boolean modern =
-        kubeNode
-            .settings()
-            .archive(Name.CONTAINERD)
-            .map(a -> Version.parse(a.effectiveVersion()).atLeast("2.0"))
-            .orElse(false);
-    return new TemplateModels.Containerd(modern, kubeNode.sandboxImage(), kubeNode.isContainer());
-  }
-
-  private List<Resource> docker() {
+  private List<Resource> docker(boolean isReverted) {
     List<Resource> files = new ArrayList<>();
-    Optional<String> wanted = DaemonJson.wanted(kubeNode);
+    Optional<String> wanted =
+        isReverted ? DaemonJson.unedited(kubeNode) : DaemonJson.wanted(kubeNode);
     files.add(directory("/etc/docker"));
     if (wanted.isPresent()) {
       files.add(new FileBackup(DAEMON_JSON, DaemonJson.DRIVER));
@@ -108,7 +99,7 @@ public final class ContainerRuntimePlan {
   }
 
   private List<String> inputs() {
-    return List.of(dropIn(), kubeNode.usesDocker() ? DAEMON_JSON : CONFIG_TOML);
+    return List.of(dropIn(), kubeNode.usesDocker() ? DAEMON_JSON : ContainerdConfig.PATH);
   }
 
   private String unit() {

@@ -3,7 +3,10 @@ package io.groundwork.controller.component.kubeadm.machine;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
+import io.groundwork.agent.resource.FileBackup;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import java.io.IOException;
 import java.util.Optional;
@@ -16,13 +19,22 @@ import java.util.Optional;
 public final class DaemonJson {
   public static final String DRIVER = "native.cgroupdriver=systemd";
   public static final WholeFile REQUEST = new WholeFile(ContainerRuntimePlan.DAEMON_JSON);
+  public static final PrivateFile ORIGINAL = new PrivateFile(REQUEST.path() + FileBackup.ENDING);
   private static final String OPTIONS = "exec-opts";
 
   private DaemonJson() {}
 
   /** Returns the complete new text of the file; empty if it already has the driver. */
   static Optional<String> wanted(KubeNode kubeNode) {
-    String text = text(kubeNode);
+    return withDriver(text(kubeNode, REQUEST));
+  }
+
+  /** Returns the text that an install has made of the original, so that a reset recognizes it. */
+  static Optional<String> unedited(KubeNode kubeNode) {
+    return withDriver(text(kubeNode, ORIGINAL));
+  }
+
+  private static Optional<String> withDriver(String text) {
     try {
       return text.contains(DRIVER) ? Optional.empty() : Optional.of(with(text));
     } catch (IOException e) {
@@ -32,7 +44,7 @@ public final class DaemonJson {
 
   /** Returns why the file cannot be changed; null if it can. */
   public static @org.jspecify.annotations.Nullable String problem(KubeNode kubeNode) {
-    String text = text(kubeNode);
+    String text = text(kubeNode, REQUEST);
     if (text.contains(DRIVER)) {
       return null;
     }
@@ -44,8 +56,8 @@ public final class DaemonJson {
     }
   }
 
-  private static String text(KubeNode kubeNode) {
-    return kubeNode.facts().text(REQUEST).filter(text -> !text.isBlank()).orElse("{}");
+  private static String text(KubeNode kubeNode, FactRequest.OfText file) {
+    return kubeNode.facts().text(file).filter(text -> !text.isBlank()).orElse("{}");
   }
 
   private static String with(String text) throws IOException {

@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.PodRoutes;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kubeadm.KubeadmComponent;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -246,5 +247,41 @@ class ClusterPhasesTest {
     assertThat(settings.get("imageRepository").asText()).isEqualTo("registry.example.net/k8s");
     assertThat(cluster.file("/etc/containerd/config.toml", "kubeadm", "w1").content())
         .contains("\"registry.example.net/k8s/pause:3.9\"");
+  }
+
+  @Test
+  void aResetTakesTheNetworkUnitOfAnEarlierReleaseForUnchanged() {
+    String released =
+        """
+        # Written by Groundwork; its next run undoes what is changed here.
+        [Unit]
+        Description=Routes to the pods on other Kubernetes nodes
+        Wants=network-online.target
+        After=network-online.target
+        Before=kubelet.service
+
+        [Service]
+        Type=oneshot
+        RemainAfterExit=yes
+        ExecStart=/usr/bin/env ip route replace 10.244.11.0/24 via 10.77.0.11
+        # Outside of the cluster, pods appear with the address of their node. The rule is deleted first, so that there is only one.
+        ExecStart=-/usr/bin/env iptables -w -t nat -D POSTROUTING -s 10.244.0.0/16 -j MASQUERADE
+        ExecStart=/usr/bin/env iptables -w -t nat -A POSTROUTING -s 10.244.0.0/16 -j MASQUERADE
+        ExecStop=-/usr/bin/env iptables -w -t nat -D POSTROUTING -s 10.244.0.0/16 -j MASQUERADE
+
+        [Install]
+        WantedBy=multi-user.target
+        """;
+    assertThat(isResetWithoutACopy(released)).isTrue();
+    assertThat(cluster.resources("kubeadm", "w1"))
+        .doesNotContain(new Unit(KubeNode.NETWORK_UNIT, released));
+    assertThat(isResetWithoutACopy(released + "Alias=mine.service\n")).isFalse();
+  }
+
+  private boolean isResetWithoutACopy(String unit) {
+    cluster.facts("w1").file(RoutedNetwork.UNIT_FILE, unit);
+    return ClusterPhases.of(cluster.planContext(), true).stream()
+        .flatMap(phase -> phase.resourcesByHost().getOrDefault("w1", List.of()).stream())
+        .anyMatch(new Unit(KubeNode.NETWORK_UNIT, unit)::equals);
   }
 }
