@@ -196,6 +196,9 @@ clusters:
         components/kubeadm/cluster/images: [{file: /dist/images.tar, download: hosts}]
       - components/kubeadm/cluster/manifests: {web: {file: /dist/web.yaml, download: hosts}}
         components/kubernetes-storage/default_class: local
+      - components/kubeadm/kubelet: {maxPods: 200}
+      - components/kubeadm/cluster/proxy: {mode: nftables}
+      - components/kubeadm/cluster/api_server: {arguments: {profiling: "false"}, names: [api.example.com]}
       - components/kubeadm/taints: ["kafka=yes:NoSchedule"]
       - components/kubeadm/cluster/network: {file: /dist/network.yaml, download: hosts}
       - components/kubeadm/archives: [{name: helm, archive: /dist/helm.tgz, version: 4.2.0, download: hosts}]

@@ -1,3 +1,5 @@
+@import io.groundwork.agent.resource.kubernetes.ProgramSettings
+@import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer
 @import io.groundwork.inventory.tree.YamlText
 @param io.groundwork.controller.component.kubeadm.cluster.KubeadmConfig config
 apiVersion: ${config.api()}
@@ -7,6 +9,9 @@ nodeRegistration:
   criSocket: ${config.socket()}
   kubeletExtraArgs: ${config.kubeletArguments()}
   taints: ${config.taints()}
+@if(!config.node().settings().kubelet().isEmpty())
+patches: {directory: ${ProgramSettings.folder(ProgramSettings.KUBELET)}}
+@endif
 @if(config.joins())
 discovery:
   bootstrapToken:
@@ -36,8 +41,12 @@ dns:
 networking:
   podSubnet: ${YamlText.quotedIfNeeded(config.settings().podNetwork().text())}
   serviceSubnet: ${YamlText.quotedIfNeeded(config.settings().serviceNetwork().text())}
-controllerManager:
-  extraArgs: ${config.controllerArguments()}
+@for(ControlPlaneServer server : ControlPlaneServer.all(config.settings()))
+${config.section(server)}
+@if(!server.given().names().isEmpty())
+  certSANs: ${server.given().names().stream().map(YamlText::quoted).toList().toString()}
+@endif
+@endfor
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
@@ -46,12 +55,10 @@ cgroupDriver: systemd
 # Unused images stay, because no registry could replace them.
 imageGCHighThresholdPercent: 100
 @endif
-@if(config.isContainer())
+@if(!config.proxy().equals("{}"))
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
-# In a container, the limits of the kernel cannot be changed.
-conntrack:
-  maxPerCore: 0
+${config.proxy()}
 @endif
 @endif

@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.UpgradeRecord.Milestone;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.KubeadmOutput;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,6 +78,9 @@ public record KubeadmUpgrade(String from, String to, boolean isFirst, List<Strin
     new UpgradeRecord(from, to, Milestone.STARTED).write(node);
     List<String> command = new ArrayList<>(List.of("kubeadm", "upgrade"));
     command.addAll(isFirst ? List.of("apply", "v" + to, "--yes") : List.of("node"));
+    if (node.stat(ProgramSettings.KUBELET_PATCH) != null) {
+      command.add("--patches=" + ProgramSettings.folder(ProgramSettings.KUBELET));
+    }
     if (!ignored.isEmpty()) {
       command.add("--ignore-preflight-errors=" + String.join(",", ignored));
     }

@@ -87,6 +87,7 @@ public sealed interface Resource
         KubernetesNodeLabels,
         KubernetesObjects,
         KubernetesObjects.Reverted,
+        KubernetesSettings,
         HelmRelease,
         PulsarTokens,
         Packages,

@@ -236,6 +236,7 @@ class ResourceRulesTest {
         new KubeadmUpgrade("1.28.9", "1.29.6", true, List.of()),
         new KubeletUpgrade("1.28.9", "1.29.6"),
         new KubernetesCertificates(30),
+        KubernetesSettingsTest.apiServer(Map.of("--profiling", "false"), Map.of(), false),
         new ClusterDns(false),
         new KubernetesNodeLabels(
             "kubeadm", "w1", Map.of("disk", "ssd"), List.of("dedicated=kafka:NoSchedule")),

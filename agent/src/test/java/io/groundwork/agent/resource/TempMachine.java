@@ -246,7 +246,7 @@ public final class TempMachine implements CommandRunner {
               : systemd.run(argv);
       case "supervisorctl" -> former.supervisor.run(argv);
       case "sh" ->
-          argv.get(1).equals(DataGuard.PROGRAM)
+          argv.get(1).equals(DataGuard.PROGRAM) || argv.get(1).endsWith("kubernetes-settings.sh")
               ? new CommandResult(0, "")
               : new SystemCommands().run(limit, List.of("sh", "-n", root + argv.get(2)));
       case "groupadd", "useradd", "usermod", "groupmod", "userdel", "groupdel" -> {

@@ -53,6 +53,7 @@ final class ClusterValidation {
     if (cluster == null) {
       settings.check(host -> unused(!of(host).labels().isEmpty(), "labels"), "labels");
       settings.check(host -> unused(!of(host).taints().isEmpty(), "taints"), "taints");
+      settings.check(host -> unused(!of(host).kubelet().isEmpty(), "kubelet"), "kubelet");
       return;
     }
     ClusterValidation validation = new ClusterValidation(inventory, cluster);
@@ -65,6 +66,7 @@ final class ClusterValidation {
         .manifests()
         .forEach(
             (name, file) -> settings.checkShared(manifest(name, file), CLUSTER, "manifests", name));
+    new ProgramValidation(inventory, settings).check(cluster);
     settings.check(validation::pods, "pods");
     settings.check(ClusterValidation::labels, "labels");
     settings.check(ClusterValidation::taints, "taints");

@@ -22,14 +22,17 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterCertificates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
+import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.NetworkHealth;
 import io.groundwork.controller.component.kubeadm.cluster.NodeDrain;
 import io.groundwork.controller.component.kubeadm.cluster.NodeReboot;
 import io.groundwork.controller.component.kubeadm.cluster.NodeRecovery;
+import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
 import io.groundwork.controller.component.kubeadm.cluster.WorkerExit;
 import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -41,6 +44,7 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  * with kubeadm, and adds the nodes.
  */
 @AutoService(Component.class)
-public final class KubeadmComponent implements ClusteredComponent, RebootHooks, InstalledValues {
+public final class KubeadmComponent
+    implements ClusteredComponent, RebootHooks, InstalledValues, UsesLocalFiles {
 
   @Override
   public ComponentSchema schema() {
@@ -82,6 +87,15 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
   @Override
   public void validate(Inventory inventory, Problems problems) {
     KubeadmValidation.check(inventory, problems);
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    return KubernetesCluster.of(inventory).stream()
+        .flatMap(cluster -> ControlPlaneServer.all(cluster.settings()).stream())
+        .flatMap(server -> server.given().files().stream())
+        .map(file -> ControlPlaneServer.localPath(inventory, file))
+        .toList();
   }
 
   @Override
@@ -162,6 +176,7 @@ public final class KubeadmComponent implements ClusteredComponent, RebootHooks, 
         .ifPresent(
             cluster -> {
               work.addAll(new ClusterCertificates(planContext, cluster).maintenance());
+              NodeSettings.maintenance(planContext, cluster).ifPresent(work::add);
               new ClusterUpgrade(planContext, cluster).maintenance().ifPresent(work::add);
             });
     return work;

@@ -4,6 +4,7 @@ import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.kubernetes.EncryptionKeys;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.RequiredPort;
@@ -13,6 +14,7 @@ import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
 import io.groundwork.controller.component.kubeadm.cluster.PodNetworkLeftovers;
 import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
 import io.groundwork.controller.component.kubeadm.machine.ContainerdConfig;
@@ -77,6 +79,7 @@ final class NodeRequirements {
     }
     if (cluster != null) {
       requirements.request(NodeVersion.requests()).request(ClusterCertificates.requests());
+      requirements.request(NodeSettings.requests(cluster));
       requirements.inspect(List.of(ClusterUpgrade.SNAPSHOTS.path()));
       cluster.images().forEach(each -> requirements.archive(file("images", each)));
       UserManifests.sources(host).forEach(requirements::archive);
@@ -130,6 +133,9 @@ final class NodeRequirements {
       names.add(RepositoryValidation.unsigned(PackageSource.DOCKER));
     }
     names.add(ImageSupply.NAME);
+    host.accept().stream()
+        .filter(name -> name.startsWith(EncryptionKeys.WAIVER))
+        .forEach(names::add);
     return names;
   }
 

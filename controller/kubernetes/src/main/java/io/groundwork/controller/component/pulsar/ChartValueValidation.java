@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.pulsar;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
@@ -33,7 +34,7 @@ final class ChartValueValidation {
       return;
     }
     ChartValueValidation validation = new ChartValueValidation(inventory, problems);
-    JsonNode values = ChartValues.of(settings.values());
+    JsonNode values = YamlValues.of(settings.values());
     validation.entries(List.of(), values);
     validation.counts(values, placement.hosts().size());
     validation.copies(values, new PulsarValues(settings, placement.hosts().size(), List.of(), ""));
@@ -57,7 +58,7 @@ final class ChartValueValidation {
     if (reserved.isPresent()) {
       return reserved.get().refusal(path);
     }
-    if (keys.size() > 1 && keys.get(keys.size() - 2).equals(ChartValues.CONFIG_DATA)) {
+    if (keys.size() > 1 && keys.get(keys.size() - 2).equals(YamlValues.CONFIG_DATA)) {
       return property(path, key, value);
     }
     boolean isInSection =
@@ -82,7 +83,7 @@ final class ChartValueValidation {
 
   private static boolean isMap(List<String> keys) {
     return PulsarValues.PARTS.contains(keys.get(0))
-        && (keys.size() == 1 || keys.equals(List.of(keys.get(0), ChartValues.CONFIG_DATA)));
+        && (keys.size() == 1 || keys.equals(List.of(keys.get(0), YamlValues.CONFIG_DATA)));
   }
 
   private @Nullable Violation property(String path, String name, JsonNode value) {
@@ -145,7 +146,7 @@ final class ChartValueValidation {
   private void copies(JsonNode values, PulsarValues defaults) {
     int bookies = values.path("bookkeeper").path(COUNT).asInt(defaults.replicas());
     String key = "managedLedgerDefaultEnsembleSize";
-    JsonNode set = values.path("broker").path(ChartValues.CONFIG_DATA).path(key);
+    JsonNode set = values.path("broker").path(YamlValues.CONFIG_DATA).path(key);
     int ensemble = set.asInt(defaults.copies());
     if (bookies > 0 && ensemble > bookies) {
       report(
@@ -156,7 +157,7 @@ final class ChartValueValidation {
                   + " and the quorums in broker.configData"),
           set.isMissingNode()
               ? List.of("bookkeeper", COUNT)
-              : List.of("broker", ChartValues.CONFIG_DATA, key));
+              : List.of("broker", YamlValues.CONFIG_DATA, key));
     }
   }
 

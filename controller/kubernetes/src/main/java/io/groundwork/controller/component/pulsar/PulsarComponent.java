@@ -24,6 +24,7 @@ import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
@@ -114,7 +115,7 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
     PulsarSettings settings = settings(placement.hosts().get(0));
     String values = PulsarValues.of(settings, placement).text();
     boolean isSecret =
-        ChartValues.hasSecret(settings.values())
+        YamlValues.hasSecret(settings.values())
             || !InventorySecrets.in(values, inventory).isEmpty();
     return List.of(
         new ManifestFile("pulsar.yaml", new PulsarVolumes(settings, placement.hosts()).manifest()),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.Templates;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ public record PulsarValues(
   String text() {
     return settings.values().isEmpty()
         ? defaults()
-        : defaults().lines().findFirst().orElseThrow() + "\n" + ChartValues.text(merged());
+        : defaults().lines().findFirst().orElseThrow() + "\n" + YamlValues.text(merged());
   }
 
   private String defaults() {
@@ -119,7 +120,7 @@ public record PulsarValues(
 
   /** Returns Groundwork's values, overridden by those of the inventory. */
   ObjectNode merged() {
-    ObjectNode all = ChartValues.parse(defaults());
+    ObjectNode all = YamlValues.parse(defaults());
     if (settings.values().isEmpty()) {
       return all;
     }
@@ -128,9 +129,9 @@ public record PulsarValues(
     PARTS.forEach(part -> all.withObjectProperty(part).put("restartPodsOnConfigMapChange", true));
     ArrayNode marker = all.withArrayProperty(EXTRA_OBJECTS);
     all.remove(EXTRA_OBJECTS);
-    ObjectNode given = ChartValues.of(settings.values());
+    ObjectNode given = YamlValues.of(settings.values());
     ZooKeeperGuard.keepIn(given, all.path("zookeeper"));
-    ChartValues.merge(all, given);
+    YamlValues.merge(all, given);
     if (all.path(EXTRA_OBJECTS) instanceof ArrayNode others) {
       marker.addAll(others);
     }
@@ -139,7 +140,7 @@ public record PulsarValues(
 
   /** Checks whether the inventory's values switch TLS on. */
   boolean hasTls() {
-    return ChartValues.of(settings.values()).at("/tls/enabled").asBoolean();
+    return YamlValues.of(settings.values()).at("/tls/enabled").asBoolean();
   }
 
   /** Returns the number of pods of a part of the chart, such as {@code bookkeeper}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.read.InventoryLoader;
@@ -47,7 +48,7 @@ class PulsarValuesTest {
   }
 
   private JsonNode values(String settings) throws IOException {
-    return ChartValues.parse(file(settings).text());
+    return YamlValues.parse(file(settings).text());
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.pulsar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,7 +30,7 @@ class ZooKeeperGuardTest {
         nc() { [ "$(cat) $3:$4" = 'srvr zk-2.members.svc:2181' ] && echo "$reply"; }
         """;
     String script =
-        ChartValues.parse(ZooKeeperGuard.manifest("pulsar").text())
+        YamlValues.parse(ZooKeeperGuard.manifest("pulsar").text())
             .at("/data/empty-volume.sh")
             .asText();
     ProcessBuilder pod = new ProcessBuilder("sh", "-c", network + script);

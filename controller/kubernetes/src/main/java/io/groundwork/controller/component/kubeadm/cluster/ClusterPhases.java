@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -120,6 +121,12 @@ public final class ClusterPhases {
     if (isReverted && cluster.settings().usesRoutes()) {
       // Removed only after the node has left the cluster, because pods need it to end.
       work.add(routed(host).plugins());
+    }
+
+    if (isReverted && node.has(ProgramSettings.FOLDER)) {
+      work.add(new NodeSettings(planContext.inventory(), cluster, node).all().get(0));
+    } else if (!node.isMember()) {
+      work.addAll(new NodeSettings(planContext.inventory(), cluster, node).due());
     }
     work.add(
         new KubernetesMember(

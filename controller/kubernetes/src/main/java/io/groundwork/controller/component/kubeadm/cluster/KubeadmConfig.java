@@ -1,10 +1,12 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.PodSubnet;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.Cidr;
 import java.util.Map;
@@ -148,7 +150,7 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
    * inventory does. The size of these networks is only for kubeadm 1.20 and 1.21, which otherwise
    * refuse a small pod network.
    */
-  public String controllerArguments() {
+  private Map<String, String> controllerArguments() {
     Map<String, String> arguments = new TreeMap<>();
     Cidr pods = settings().usesRoutes() ? PodSubnet.of(settings(), node.host()) : null;
     if (pods != null) {
@@ -157,16 +159,28 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
         arguments.put("node-cidr-mask-size", String.valueOf(pods.prefix()));
       }
     }
-    return yaml(arguments);
+    return arguments;
+  }
+
+  /** Returns a server's part of the ClusterConfiguration, without the names of its certificate. */
+  public String section(ControlPlaneServer server) {
+    Map<String, String> arguments = server.arguments();
+    if (server.section().equals("controllerManager")) {
+      controllerArguments().forEach(arguments::putIfAbsent);
+    }
+    return "%s:\n  extraArgs: %s\n  extraVolumes: %s"
+        .formatted(server.section(), yaml(arguments), server.volumes());
+  }
+
+  /** Returns the fields for kube-proxy, which cannot change the kernel's limits in a container. */
+  public String proxy() {
+    ObjectNode fields = YamlValues.parse(node.isContainer() ? "conntrack: {maxPerCore: 0}" : "{}");
+    YamlValues.merge(fields, YamlValues.of(settings().proxy()));
+    return YamlValues.text(fields).strip();
   }
 
   /** Checks whether the images come from archives, so that the nodes cannot pull them again. */
   public boolean importsImages() {
     return !settings().images().isEmpty();
-  }
-
-  /** Checks whether the node is a container, in which kube-proxy cannot change the kernel. */
-  public boolean isContainer() {
-    return node.isContainer();
   }
 }

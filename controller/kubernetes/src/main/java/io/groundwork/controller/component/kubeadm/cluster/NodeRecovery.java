@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -36,7 +37,21 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
     if (!hasCluster()) {
       return Optional.empty();
     }
-    return replacement().flatMap(ControlPlaneReplacement::refusal).or(this::pendingUpgrade);
+    return replacement()
+        .flatMap(ControlPlaneReplacement::refusal)
+        .or(this::pendingUpgrade)
+        .or(this::pendingSettings);
+  }
+
+  /** A control plane joins with the cluster's arguments, but with the inventory's files. */
+  private Optional<Refusal> pendingSettings() {
+    String next = "Nothing was changed. Bring it back with the settings in force, then edit them.";
+    return cluster().members(rest).stream()
+        .limit(isControlPlane() ? 1 : 0)
+        .flatMap(node -> new NodeSettings(rest.inventory(), cluster(), node).due().stream())
+        .filter(due -> StaticPodManifest.SERVERS.contains(due.program()))
+        .findFirst()
+        .map(due -> new Refusal(REFUSED, "the inventory changes the " + due.id(), next));
   }
 
   /** A kubelet must not be newer than an API server. */

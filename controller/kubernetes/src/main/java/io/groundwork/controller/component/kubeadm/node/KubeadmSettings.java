@@ -85,6 +85,12 @@ public record KubeadmSettings(
             value = POD_RESTART,
             note = "This concerns only the pods of the host's roles, which tolerate its taints.")
         List<String> taints,
+    @Setting(doc = "Fields of the KubeletConfiguration, such as maxPods.", value = "{}")
+        @OnChange(
+            value = DEPENDS,
+            note = "The kubelet restarts, one node at a time.",
+            see = KubernetesClusterSettings.GUIDE)
+        Map<String, Object> kubelet,
     @Setting(
             doc = "Network of the pods on this node. Only without a manifest for the pod network.",
             hostOnly = true)

@@ -41,6 +41,13 @@ public record KubernetesClusterSettings(
             value = KubernetesClusterSettings.REGISTRY)
         @OnChange(value = DEPENDS, note = "It counts when the cluster is created.")
         String imageRepository,
+    @Setting(doc = "Settings of the API server.", value = "{}") ServerSettings apiServer,
+    @Setting(doc = "Settings of the controller manager.", value = "{}")
+        ServerSettings controllerManager,
+    @Setting(doc = "Settings of the scheduler.", value = "{}") ServerSettings scheduler,
+    @Setting(doc = "Fields of the KubeProxyConfiguration, such as mode.", value = "{}")
+        @OnChange(value = DEPENDS, note = "kube-proxy restarts, one node at a time.", see = GUIDE)
+        Map<String, Object> proxy,
     @Setting(
             doc = "Archives of images that are imported on every node, for nodes without registry.",
             value = "[]")
@@ -60,6 +67,18 @@ public record KubernetesClusterSettings(
 
   /** The registry of the Kubernetes project. */
   public static final String REGISTRY = "registry.k8s.io";
+
+  static final String GUIDE = "docs/guides/kubernetes-settings.md";
+
+  /** The settings of a server of the control plane. */
+  @OnChange(value = DEPENDS, note = "The server restarts, one node at a time.", see = GUIDE)
+  public record ServerSettings(
+      @Setting(doc = "Its arguments, without the leading dashes.", value = "{}")
+          Map<String, String> arguments,
+      @Setting(doc = "Files on your machine that the arguments name.", value = "[]")
+          List<String> files,
+      @Setting(doc = "Only for api_server: further names in its certificate.", value = "[]")
+          List<String> names) {}
 
   /** A file with its digest. */
   public record SourceFile(

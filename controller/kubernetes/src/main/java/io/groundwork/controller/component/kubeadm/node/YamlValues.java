@@ -1,4 +1,4 @@
-package io.groundwork.controller.component.pulsar;
+package io.groundwork.controller.component.kubeadm.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,10 +12,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/** Reads, merges and writes the values of a Helm chart. */
-final class ChartValues {
+/** Reads, merges and writes settings of any shape, for Helm and Kubernetes. */
+public final class YamlValues {
   /** The key of maps that the chart copies into ConfigMaps, which accept only texts. */
-  static final String CONFIG_DATA = "configData";
+  public static final String CONFIG_DATA = "configData";
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final YAMLMapper YAML =
@@ -23,10 +23,10 @@ final class ChartValues {
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER, YAMLGenerator.Feature.SPLIT_LINES)
           .build();
 
-  private ChartValues() {}
+  private YamlValues() {}
 
   /** Returns the values of the inventory with the types that helm gives them. */
-  static ObjectNode of(Map<String, Object> values) {
+  public static ObjectNode of(Map<String, Object> values) {
     return (ObjectNode) node(values, false);
   }
 
@@ -62,7 +62,7 @@ final class ChartValues {
   }
 
   /** Merges maps key by key; all else replaces. Null stays, so that helm drops its default, too. */
-  static void merge(ObjectNode into, ObjectNode over) {
+  public static void merge(ObjectNode into, ObjectNode over) {
     for (Map.Entry<String, JsonNode> entry : over.properties()) {
       if (into.get(entry.getKey()) instanceof ObjectNode lower
           && entry.getValue() instanceof ObjectNode upper) {
@@ -76,7 +76,7 @@ final class ChartValues {
   /**
    * Checks whether a key at any depth has the name of a secret, or a Secret is among the values.
    */
-  static boolean hasSecret(Object value) {
+  public static boolean hasSecret(Object value) {
     if (value instanceof Map<?, ?> map) {
       return String.valueOf(map.get("kind")).equals("Secret")
           || map.entrySet().stream()
@@ -85,10 +85,10 @@ final class ChartValues {
                       SecretWords.isNameOfSecret(entry.getKey().toString())
                           || hasSecret(entry.getValue()));
     }
-    return value instanceof List<?> list && list.stream().anyMatch(ChartValues::hasSecret);
+    return value instanceof List<?> list && list.stream().anyMatch(YamlValues::hasSecret);
   }
 
-  static ObjectNode parse(String text) {
+  public static ObjectNode parse(String text) {
     try {
       return YAML.readValue(text, ObjectNode.class);
     } catch (JsonProcessingException e) {
@@ -96,7 +96,7 @@ final class ChartValues {
     }
   }
 
-  static String text(ObjectNode values) {
+  public static String text(ObjectNode values) {
     try {
       return YAML.writeValueAsString(values);
     } catch (JsonProcessingException e) {

@@ -1,0 +1,85 @@
+package io.groundwork.agent.resource.kubernetes;
+
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.store.RecordKind;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What the inventory sets for one program of Kubernetes on a node.
+ *
+ * @param values what is compared and recorded: fields, --arguments, names and digests of files
+ * @param files the content of the program's {@link #folder}, by path
+ * @param patch a merge patch for the program's configuration
+ * @param config kubeadm's configuration of the cluster
+ */
+public record ProgramSettings(
+    Map<String, String> values, Map<String, String> files, String patch, String config) {
+  public static final String API_SERVER = "kube-apiserver";
+  public static final String KUBELET = "kubelet";
+  public static final String PROXY = "kube-proxy";
+
+  /** Has the records, too, so that a backup restores them with the manifests. */
+  public static final String FOLDER = "/etc/kubernetes/groundwork-settings";
+
+  /** kubeadm applies this file of the kubelet's folder when the node joins or is upgraded. */
+  public static final String KUBELET_PATCH = folder(KUBELET) + "/kubeletconfiguration+merge.json";
+
+  public static String folder(String program) {
+    return FOLDER + "/" + program;
+  }
+
+  public static String recordPath(String program) {
+    return folder(program) + ".record";
+  }
+
+  /** Returns the record that has the former files, in Base64, while a program changes. */
+  public static String formerFiles(String program) {
+    return folder(program) + ".former";
+  }
+
+  /** Returns the program's configuration. For kube-proxy, it is a copy from the ConfigMap. */
+  public static String configPath(String program) {
+    return switch (program) {
+      case KUBELET -> "/var/lib/kubelet/config.yaml";
+      case PROXY -> folder(PROXY) + ".yaml";
+      default -> StaticPodManifest.path(program);
+    };
+  }
+
+  public static String recordText(Map<String, String> entries) {
+    List<String> lines = new TreeMap<>(entries).entrySet().stream().map(Object::toString).toList();
+    return RecordKind.KUBERNETES_SETTINGS.text("settings of Kubernetes", lines);
+  }
+
+  public static Map<String, String> parseRecord(String text) throws IOException {
+    Map<String, String> entries = new TreeMap<>();
+    for (String line : RecordKind.KUBERNETES_SETTINGS.lines(text)) {
+      String[] entry = line.split("=", 2);
+      if (entry.length < 2) {
+        throw RecordKind.damaged();
+      }
+      entries.put(entry[0], entry[1]);
+    }
+    return entries;
+  }
+
+  /** Compares with the record, and with the configuration where YAML has only one spelling. */
+  public Drift drift(Map<String, String> recorded, String configuration) {
+    Map<String, String> all = new TreeMap<>(values);
+    recorded.keySet().forEach(name -> all.putIfAbsent(name, "(default)"));
+    Drift.Collector drift = new Drift.Collector();
+    for (Map.Entry<String, String> each : all.entrySet()) {
+      String seen = recorded.getOrDefault(each.getKey(), "(default)");
+      String line = each.getKey() + (each.getKey().startsWith("--") ? "=" : ": ") + seen;
+      boolean isEdited =
+          line.matches("--[\\w/.,=-]+|\\w+: (true|[1-9]\\d{0,5})")
+              && !configuration.isEmpty()
+              && configuration.lines().noneMatch(present -> present.endsWith(line));
+      drift.compare(each.getKey(), isEdited ? "(edited)" : seen, each.getValue());
+    }
+    return drift.drift();
+  }
+}

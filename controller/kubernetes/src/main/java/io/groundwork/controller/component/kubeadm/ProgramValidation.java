@@ -1,0 +1,95 @@
+package io.groundwork.controller.component.kubeadm;
+
+import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.shared.setting.SettingProblems;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.Version;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the settings of the kubelet, kube-proxy and the servers of the control plane. */
+record ProgramValidation(Inventory inventory, SettingProblems problems) {
+  /** Fields and arguments that other settings decide, or on which Groundwork depends. */
+  private static final String OWN =
+      "apiVersion|kind|cgroupDriver|staticPodPath|containerRuntimeEndpoint|clusterDomain|clusterCIDR"
+          + "|advertise-address|secure-port|etcd-servers|service-cluster-ip-range|cluster-cidr"
+          + "|allocate-node-cidrs|encryption-provider-config-automatic-reload";
+
+  void check(KubernetesClusterSettings cluster) {
+    problems.check(host -> kubelet(KubeNode.settings(host)), "kubelet");
+    problems.checkShared(names(cluster.proxy().keySet(), "\\w+"), "cluster", "proxy");
+    for (ControlPlaneServer server : ControlPlaneServer.all(cluster)) {
+      Consumer<@Nullable Violation> report =
+          violation -> problems.checkShared(violation, "cluster", server.setting());
+      server.arguments().keySet().forEach(key -> report.accept(argument(key, server.arguments())));
+      server.given().files().forEach(file -> report.accept(file(server, file)));
+      server.given().names().forEach(name -> report.accept(certificateName(server, name)));
+    }
+  }
+
+  private static @Nullable Violation certificateName(ControlPlaneServer server, String name) {
+    return server.setting().equals("api_server") && name.matches("(\\*\\.)?[a-z0-9.-]+|[0-9a-f:]+")
+        ? null
+        : new Violation(
+            name + " is no name of api_server", "use an address or lower-case DNS name");
+  }
+
+  private static @Nullable Violation kubelet(KubeadmSettings node) {
+    return !node.kubelet().isEmpty() && node.version().compareTo(Version.parse("1.25.0")) < 0
+        ? new Violation("kubelet needs Kubernetes 1.25 or later", "upgrade first")
+        : names(node.kubelet().keySet(), "\\w+");
+  }
+
+  private static @Nullable Violation names(Set<String> names, String form) {
+    for (String name : names) {
+      if (name.matches(OWN)) {
+        return new Violation(name + " is decided by Groundwork", "remove it");
+      }
+      if (!name.matches(form)) {
+        return new Violation(name + " is not a valid name", "for example maxPods, or event-ttl");
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Violation argument(String name, Map<String, String> all) {
+    String value = all.getOrDefault(name, "");
+    if (!value.matches(".*")) {
+      return new Violation(name + " has a line break", "write its value in one line");
+    }
+    if (name.equals("disable-admission-plugins") && value.contains("NodeRestriction")) {
+      return new Violation("NodeRestriction keeps a node from changing others", "leave it enabled");
+    }
+    if (name.matches(ControlPlaneServer.FILE) && value.matches("[^/].*")) {
+      return new Violation(value + " is not in files", "list it, or name its path on the nodes");
+    }
+    if (name.equals(ControlPlaneServer.AUDIT_LOG)
+        && !(value.matches("-|/.+/[^/]+") && all.containsKey("audit-policy-file"))) {
+      return new Violation(name + " needs an absolute path and audit-policy-file", "set both");
+    }
+    return names(Set.of(name), "[a-z][a-z0-9-]*");
+  }
+
+  private @Nullable Violation file(ControlPlaneServer server, String file) {
+    List<String> paths = server.given().files().stream().map(server::path).toList();
+    if (!file.matches("(.*/)?[\\w.-]+") || Collections.frequency(paths, server.path(file)) > 1) {
+      return new Violation(file + " needs a name of its own", "use letters, digits and . _ -");
+    }
+    try {
+      return ControlPlaneServer.read(inventory, file).isEmpty()
+          ? new Violation(file + " is empty", "fill it, or remove it from files")
+          : null;
+    } catch (UncheckedIOException e) {
+      return new Violation(file + " is missing, or no text below 1 MiB", "correct its path");
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.groundwork.controller.component.kubeadm.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.KubernetesSettings;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
+import io.groundwork.controller.component.kubeadm.KubeadmComponent;
+import io.groundwork.controller.fixture.KubernetesMembers;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Refusal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Edits the settings of Kubernetes' programs on three control planes and a worker. */
+class NodeSettingsTest {
+  private final PlanContextBuilder cluster = KubernetesMembers.of("1.34.3", "1.34.3");
+
+  private void set(String name, String value) {
+    cluster.set("/components/kubeadm/" + name, value);
+  }
+
+  /** Returns each task's host, and the control planes that must be healthy before it. */
+  private List<String> turns() {
+    return new KubeadmComponent()
+        .stages(cluster.planContext()).stream()
+            .flatMap(stage -> stage.tasks().stream())
+            .map(
+                task ->
+                    task.phase().resourcesByHost().keySet()
+                        + " after "
+                        + task.gatesBefore().stream()
+                            .map(gate -> ((ClusterGate) gate).controlPlane())
+                            .toList())
+            .toList();
+  }
+
+  @Test
+  void withoutSettingsNothingRestarts() {
+    assertThat(turns()).isEmpty();
+    assertThat(cluster.resources("kubeadm", "cp1")).noneMatch(KubernetesSettings.class::isInstance);
+  }
+
+  @Test
+  void serversChangeOneAtATimeAndAnInterruptedOneFirst() {
+    set("cluster/scheduler", "{arguments: {profiling: false}}");
+    cluster.facts("cp2").file(ProgramSettings.formerFiles("kube-scheduler"), "# Written\n");
+
+    assertThat(turns())
+        .containsExactly("[cp2] after []", "[cp1] after [cp2, cp3]", "[cp3] after [cp1, cp2]");
+  }
+
+  @Test
+  void aControlPlaneIsRebuiltOnlyWithTheArgumentsInForce() {
+    set("cluster/scheduler", "{arguments: {profiling: false}}");
+    assertThat(refusalOfRebuild()).contains("changes the settings of kube-scheduler");
+
+    cluster
+        .facts("cp1")
+        .file(ProgramSettings.recordPath("kube-scheduler"), "format=1\n--profiling=false\n");
+    assertThat(refusalOfRebuild()).isEmpty();
+  }
+
+  private String refusalOfRebuild() {
+    return new NodeRecovery(cluster.host("cp3"), cluster.planContextWithout("cp3"))
+        .refusal()
+        .map(Refusal::why)
+        .orElse("");
+  }
+
+  @Test
+  void aNodeJoinsWithItsFilesAndTheBackupHasThem(@TempDir Path folder) throws IOException {
+    Path policy = Files.writeString(folder.resolve("audit.yaml"), "kind: Policy\n");
+    set("kubelet", "{maxPods: 200}");
+    set(
+        "cluster/api_server",
+        """
+        files: [%s]
+        names: [api.example.com]
+        arguments:
+          audit-policy-file: audit.yaml
+          audit-log-path: /var/log/kubernetes/audit.log
+          enable-admission-plugins: AlwaysPullImages
+        """
+            .formatted(policy));
+    cluster.reinstall("cp3");
+
+    assertThat(cluster.resources("kubeadm", "cp3"))
+        .extracting(Resource::id)
+        .containsSubsequence(
+            "settings of kubelet", "settings of kube-apiserver", "Kubernetes node");
+    KubernetesMember member = cluster.resource(KubernetesMember.class, "kubeadm", "cp3");
+    assertThat(member.config())
+        .contains("patches: {directory: " + ProgramSettings.folder("kubelet"));
+    assertThat(member.issuerConfig())
+        .contains(
+            "NodeRestriction,AlwaysPullImages",
+            "/groundwork-settings/kube-apiserver/audit.yaml",
+            "certSANs: [\"api.example.com\"]",
+            "\"/var/log/kubernetes\", pathType: DirectoryOrCreate, readOnly: false");
+    assertThat(new KubeadmComponent().localFiles(cluster.inventory())).containsExactly(policy);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      kubelet | {cgroupDriver: cgroupfs} | decided by Groundwork
+      kubelet | {max-pods: 1} | not a valid name
+      cluster/scheduler | {arguments: {--v: 1}} | not a valid name
+      cluster/scheduler | {arguments: {config: own.yaml}} | own.yaml is not in files
+      cluster/scheduler | {names: [a.example.com]} | no name of api_server
+      cluster/api_server | {files: [none.yaml]} | none.yaml is missing
+      cluster/api_server | {files: [a/x, b/x]} | needs a name of its own
+      cluster/api_server | {arguments: {audit-log-path: /var/log/a}} | audit-policy-file
+      cluster/api_server | {arguments: {disable-admission-plugins: NodeRestriction}} | NodeRestriction
+      """)
+  void wrongSettingsAreRefusedBeforeAnyConnection(String name, String value, String problem) {
+    set(name, value);
+    assertThat(cluster.validate("kubeadm").messagesWithPlace())
+        .anyMatch(each -> each.contains(problem));
+  }
+}
