@@ -6,7 +6,7 @@
 # What nodes are to be able to install, by Debian's names; both families' repositories are made of these.
 installable=(nfs-kernel-server nfs-common chrony containerd runc conntrack socat ethtool ebtables iptables xfsprogs)
 # What only the Debian family's repository has besides; the other family's root image brings it.
-installable_debian=(firewalld nftables libnfs-utils network-manager)
+installable_debian=(firewalld nftables libnfs-utils network-manager keepalived curl)
 stand_in_versions=(1.29.6 1.29.7)
 
 repository_wanted() { [ "${setting[repository]}" = yes ]; }

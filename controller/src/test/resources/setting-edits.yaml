@@ -199,6 +199,9 @@ clusters:
       - components/kubeadm/kubelet: {maxPods: 200}
       - components/kubeadm/cluster/proxy: {mode: nftables}
       - components/kubeadm/cluster/api_server: {arguments: {profiling: "false"}, names: [api.example.com]}
+      - components/kubeadm/workloads: true
+        components/kubeadm/cluster/endpoint: "10.77.0.100:6443"
+        components/kubeadm/cluster/virtual_address: true
       - components/kubeadm/taints: ["kafka=yes:NoSchedule"]
       - components/kubeadm/cluster/network: {file: /dist/network.yaml, download: hosts}
       - components/kubeadm/archives: [{name: helm, archive: /dist/helm.tgz, version: 4.2.0, download: hosts}]

@@ -151,6 +151,13 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
   record RemoveEtcdMember(String node, String member, String address, int timeoutMillis)
       implements KubernetesQuery<Answer.Text> {}
 
+  /**
+   * Removes a member from etcd for good, also a running one, if most of the others are healthy.
+   * Nothing changes if etcd does not list it.
+   */
+  record ShrinkEtcd(String node, String member, String address, int timeoutMillis)
+      implements KubernetesQuery<Answer.Text> {}
+
   /** Resolves the name of the API server. Returns one address per line. */
   record Addresses(String name, int timeoutMillis)
       implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}

@@ -34,6 +34,9 @@ public record Firewall(List<String> openings, boolean kept) implements Resource 
   /** Name of the guard that reverts the change. */
   public static final String GUARD = "firewall";
 
+  /** Stands in an opening in place of ports and protocol. */
+  public static final String VRRP = "vrrp";
+
   @Override
   public String id() {
     return kept ? "firewall openings, kept" : "firewall openings";
@@ -196,6 +199,11 @@ public record Firewall(List<String> openings, boolean kept) implements Resource 
      */
     static String of(String opening) throws IOException {
       String[] words = opening.split("[/ ]", 3);
+      if (words.length == 2 && words[0].equals(VRRP)) {
+        return "rule family=\"ipv4\" source address=\""
+            + words[1]
+            + "\" protocol value=\"112\" accept";
+      }
       if (words.length != 3) {
         throw new IOException("'" + opening + "' is not a valid firewall opening");
       }

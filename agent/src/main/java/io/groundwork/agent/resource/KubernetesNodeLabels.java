@@ -28,11 +28,16 @@ import java.util.regex.Pattern;
  * @param component the component that sets them; each has a record of its own
  * @param node its name in the cluster
  * @param labels values by key
- * @param taints as KEY=VALUE:EFFECT or KEY:EFFECT
+ * @param taints as KEY=VALUE:EFFECT or KEY:EFFECT, which {@link #LIFTED} may follow
  */
 public record KubernetesNodeLabels(
     String component, String node, Map<String, String> labels, List<String> taints)
     implements Resource {
+  /**
+   * Ends a taint of kubeadm that the node must not have. It returns when none is lifted any more.
+   */
+  public static final String LIFTED = "-";
+
   private static final int KUBECTL_MILLIS = 30_000;
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String LABEL = "label ";
@@ -110,17 +115,31 @@ public record KubernetesNodeLabels(
             (key, value) ->
                 drift.compare(LABEL + key, label(presentLabels, key), key + "=" + value));
     for (String taint : taints) {
-      drift.compare(TAINT, presentTaints.contains(taint.replace("=:", ":")) ? taint : "", taint);
+      if (!isLifted(taint)) {
+        drift.compare(TAINT, presentTaints.contains(taint.replace("=:", ":")) ? taint : "", taint);
+      } else if (presentTaints.contains(withoutMark(taint))) {
+        drift.add(Difference.removal(TAINT, withoutMark(taint)));
+      }
     }
     for (String old : recorded.split(",", 0)) {
       if (presentLabels.containsKey(old) && !labels.containsKey(old)) {
         drift.add(Difference.removal(LABEL + old, label(presentLabels, old)));
       } else if (presentTaints.contains(old.replace("=:", ":")) && !isReplaced(old)) {
         drift.add(Difference.removal(TAINT, old));
+      } else if (isLifted(old) && taints.stream().noneMatch(KubernetesNodeLabels::isLifted)) {
+        drift.compare(TAINT, "", withoutMark(old));
       }
     }
     Drift visible = drift.drift();
     return visible.isEmpty() ? drift.compare("record", recorded, record()).drift() : visible;
+  }
+
+  private static boolean isLifted(String taint) {
+    return taint.endsWith(LIFTED);
+  }
+
+  private static String withoutMark(String lifted) {
+    return lifted.substring(0, lifted.length() - LIFTED.length());
   }
 
   private static String label(Map<String, String> labels, String key) {
@@ -141,6 +160,7 @@ public record KubernetesNodeLabels(
     List<String> changedLabels = new ArrayList<>();
     new TreeMap<>(labels).forEach((key, value) -> changedLabels.add(key + "=" + value));
     List<String> changedTaints = new ArrayList<>(taints);
+    changedTaints.removeIf(KubernetesNodeLabels::isLifted);
     for (Difference difference : drift.differences()) {
       if (difference.kind() == Difference.Kind.REMOVAL) {
         if (difference.what().equals(TAINT)) {
@@ -148,6 +168,8 @@ public record KubernetesNodeLabels(
         } else {
           changedLabels.add(difference.what().substring(LABEL.length()) + "-");
         }
+      } else if (difference.what().equals(TAINT) && !changedTaints.contains(difference.wanted())) {
+        changedTaints.add(difference.wanted());
       }
     }
     change(machine, "label", changedLabels);

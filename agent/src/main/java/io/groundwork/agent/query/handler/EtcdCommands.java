@@ -71,6 +71,20 @@ record EtcdCommands(CommandRunner commands, String node, Duration limit) {
     return new Answer.Text("member " + former.id() + " removed");
   }
 
+  Answer shrink(String name, String address) throws IOException {
+    List<Member> all = members();
+    List<Member> others = all.stream().filter(each -> !each.isOf(name, address)).toList();
+    if (2 * healthy(others).size() <= others.size()) {
+      return new Answer.Failure("no healthy majority among " + describe(others), false);
+    }
+    for (Member each : all) {
+      if (each.isOf(name, address)) {
+        run("member", "remove", each.id());
+      }
+    }
+    return new Answer.Text("etcd goes on with " + describe(others));
+  }
+
   /** A majority is not enough, because kubeadm joins only an etcd whose members all answer. */
   private static Answer checkQuorum(List<Member> others, List<Member> healthy) {
     if (others.size() < 2) {

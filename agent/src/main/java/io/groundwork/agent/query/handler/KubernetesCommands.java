@@ -87,6 +87,9 @@ final class KubernetesCommands {
     on(
         KubernetesQuery.RemoveEtcdMember.class,
         (q, limit) -> new EtcdCommands(commands, q.node(), limit).remove(q.member(), q.address()));
+    on(
+        KubernetesQuery.ShrinkEtcd.class,
+        (q, limit) -> new EtcdCommands(commands, q.node(), limit).shrink(q.member(), q.address()));
     on(KubernetesQuery.Addresses.class, (q, limit) -> ControlPlaneCommands.addresses(q.name()));
     on(
         KubernetesQuery.ProgramVersion.class,

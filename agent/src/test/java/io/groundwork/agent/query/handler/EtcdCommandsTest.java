@@ -111,4 +111,17 @@ class EtcdCommandsTest {
     members.clear();
     assertBothRefuse("lists no members");
   }
+
+  @Test
+  void aRunningMemberLeavesOnlyAHealthyMajority() {
+    var shrink = new KubernetesQuery.ShrinkEtcd("cp2", "cp3", "10.0.0.3", 1000);
+    assertThat(commands.answer(shrink)).asString().contains("no healthy majority");
+    assertThat(removed).isEmpty();
+
+    running.add(url(1));
+    assertThat(commands.answer(shrink)).isEqualTo(new Answer.Text("etcd goes on with cp1, cp2"));
+    members.remove(2);
+    assertThat(commands.answer(shrink)).isInstanceOf(Answer.Text.class);
+    assertThat(removed).containsExactly("a3");
+  }
 }

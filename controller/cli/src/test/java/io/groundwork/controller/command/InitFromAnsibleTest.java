@@ -177,7 +177,8 @@ class InitFromAnsibleTest {
 
     assertThat(Files.readString(target()))
         .contains("endpoint: \"10.0.0.1:6443\"", "ssh: {address: \"192.0.2.1\"}");
-    assertThat(said).contains("load balancer").doesNotContain("adopt");
+    assertThat(target()).content().contains("# virtual_address: true", "workloads: true");
+    assertThat(said).contains("load balancer", "virtual_address").doesNotContain("adopt");
   }
 
   @Test

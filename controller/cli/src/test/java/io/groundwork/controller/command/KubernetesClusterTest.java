@@ -189,14 +189,33 @@ class KubernetesClusterTest {
   }
 
   @Test
-  void aControlPlaneIsNotRemoved() {
+  void theFirstControlPlaneLeavesEtcdBeforeItsResetAndDeletesNoObjects() {
     cluster.set("/components/kubeadm/cluster/endpoint", "10.77.0.10:6443");
-    cluster.set("/hosts/w1/kubeadm/node", "control-plane");
+    cluster.set(
+        "/components/kubernetes-storage/local", "[{storage_class: a, size: 1Gi, path: /data/a}]");
+    cluster.set("/hosts/cp1/roles", "[kubeadm, kubernetes-storage]");
+    cluster.set(
+        "/hosts/cp2",
+        "{address: 10.77.0.22, roles: [kubeadm, kubernetes-storage], kubeadm: {node: control-plane}}");
+    List.of("cp1", "cp2")
+        .forEach(host -> cluster.facts(host).listener("", 6443, 9, "kube-apiserver", ""));
+    cluster.facts("cp2").file("/proc/sys/net/ipv4/ip_forward", "1\n");
+    kubernetes.withThreeControlPlanes();
     joinAll();
-    remove("w1");
-    assertThat(scenario.exit()).isEqualTo(3);
-    assertThat(failures()).singleElement().asString().contains("only workers can be removed");
-    assertThat(kubernetes.queries(RemoveNode.class)).isEmpty();
+    addDrift("cp1", "former data of etcd", "no Kubernetes node", "no objects kubernetes-storage");
+    scenario
+        .nodes
+        .get("cp1")
+        .whileApplying
+        .put(
+            "former data of etcd",
+            () -> assertThat(kubernetes.queries(KubernetesQuery.ShrinkEtcd.class)).hasSize(1));
+
+    remove("cp1");
+
+    assertThat(scenario.exit()).isZero();
+    assertThat(scenario.journal.of("cp1 apply"))
+        .containsExactly("cp1 apply former data of etcd", "cp1 apply no Kubernetes node");
   }
 
   @Test

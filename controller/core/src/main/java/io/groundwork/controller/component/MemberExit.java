@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param gates check that the others can do without it
  * @param steps remove it from the cluster, once the gates have passed
  * @param unit the unit to stop afterwards; empty if there is none
+ * @param cleanup what the host gets once that unit has stopped, before the others change
  * @param comeback what the member would do if its machine came back after it was removed
  */
 public record MemberExit(
@@ -20,6 +22,7 @@ public record MemberExit(
     List<Gate> gates,
     List<Step> steps,
     String unit,
+    List<Resource> cleanup,
     String comeback) {
 
   /** The next step if the cluster is too small to do without the member. */

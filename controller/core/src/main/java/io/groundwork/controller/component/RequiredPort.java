@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.resource.Firewall;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  * whether there is a firewall, and opens the ports if the inventory says so.
  *
  * @param what the ports' name, for display: {@code ZooKeeper's client_port}
- * @param protocol tcp or udp
+ * @param protocol tcp, udp or vrrp
  * @param first port
  * @param last port, the same as the first for a single one
  * @param hosts names of inventory hosts that connect to the ports
@@ -41,6 +42,11 @@ public record RequiredPort(
     return new RequiredPort(what, "udp", port, port, List.of(), List.of(), false);
   }
 
+  /** Creates the opening for VRRP, a protocol without ports. */
+  public static RequiredPort vrrp(String what) {
+    return new RequiredPort(what, Firewall.VRRP, 0, 0, List.of(), List.of(), false);
+  }
+
   /** Returns a copy for the range from the first port to this one. */
   public RequiredPort through(int port) {
     return new RequiredPort(what, protocol, first, port, hosts, networks, clients);
@@ -65,6 +71,8 @@ public record RequiredPort(
 
   /** Formats the ports: {@code 2181/tcp}, {@code 30000-32767/tcp}. */
   public String ports() {
-    return (first == last ? "" + first : first + "-" + last) + "/" + protocol;
+    return protocol.equals(Firewall.VRRP)
+        ? protocol
+        : (first == last ? "" + first : first + "-" + last) + "/" + protocol;
   }
 }

@@ -95,6 +95,8 @@ public final class InspectedInventory {
     settings.putIfAbsent(HostJdk.NAME, List.of());
     settings.putIfAbsent("nfs", List.of());
     settings.put(StarterKubernetes.COMPONENT, StarterKubernetes.endpoint(given, addresses));
+    boolean hasWorkers =
+        given.isEmpty() ? hosts.size() > 1 : given.stream().anyMatch(starter::isWorker);
     StringBuilder blocks = new StringBuilder();
     fitted.forEach(
         (machine, all) -> {
@@ -102,7 +104,7 @@ public final class InspectedInventory {
           List<FittedSetting> own =
               all.stream().filter(each -> common.stream().noneMatch(each::isSameAs)).toList();
           List<String> address = addressLines(machine.host().named(), addresses.get(index), named);
-          blocks.append(block(machine, address, rolesAt(index, hosts), own));
+          blocks.append(block(machine, address, rolesAt(index, hosts), own, hasWorkers));
         });
     return """
         # The inventory. %s describes all settings.
@@ -245,12 +247,13 @@ public final class InspectedInventory {
       FittedSettings machine,
       List<String> address,
       AssignedRoles assigned,
-      List<FittedSetting> own) {
+      List<FittedSetting> own,
+      boolean hasWorkers) {
     NamedHost named = machine.host().named();
     List<String> lines = new ArrayList<>(address);
     lines.add("roles: [" + String.join(", ", machine.roles()) + "]");
     if (assigned.isControlPlane()) {
-      lines.add(StarterKubernetes.CONTROL_PLANE);
+      lines.add(StarterKubernetes.controlPlane(hasWorkers));
     }
     Map<String, List<String>> settings = byComponent(own);
     assigned

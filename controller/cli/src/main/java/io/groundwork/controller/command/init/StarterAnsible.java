@@ -282,7 +282,7 @@ public final class StarterAnsible {
               + (inFile.isEmpty() ? "" : "   # groups: " + list(inFile)));
       own.ids().forEach((role, id) -> lines.add(role + ": {" + id + "}"));
       if (own.isControlPlane()) {
-        lines.add(StarterKubernetes.CONTROL_PLANE);
+        lines.add(StarterKubernetes.controlPlane(assigned().stream().anyMatch(starter::isWorker)));
       }
       hosts.append(StarterInventory.block(literal(host.name()), lines));
     }
@@ -336,7 +336,7 @@ public final class StarterAnsible {
     }
     if (with(GroupRoles.CONTROL_PLANE).size() > 1) {
       notes.add(
-          "kubeadm.cluster.endpoint is the first control plane. For high availability, name your load balancer there.");
+          "kubeadm.cluster.endpoint is the first control plane. For high availability, name a free address there and set virtual_address: true, or name your load balancer.");
     }
     return notes;
   }

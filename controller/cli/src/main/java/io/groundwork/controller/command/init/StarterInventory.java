@@ -190,6 +190,10 @@ public final class StarterInventory {
     return needed;
   }
 
+  boolean isWorker(AssignedRoles host) {
+    return !host.isControlPlane() && needed(host.roles()).contains(StarterKubernetes.COMPONENT);
+  }
+
   private void addWithNeeds(String component, Set<String> into) {
     ComponentSchema schema = schemas.get(component);
     if (schema != null) {
@@ -240,7 +244,7 @@ public final class StarterInventory {
         address += ", ssh: {address: " + YamlText.quoted(host.alias()) + "}";
       }
       boolean controls = position == 1 && needed().contains(StarterKubernetes.COMPONENT);
-      String plane = controls ? ", " + StarterKubernetes.CONTROL_PLANE : "";
+      String plane = controls ? ", " + StarterKubernetes.controlPlane(total > 1) : "";
       boolean single = host.count() == 1;
       boolean someAreMembers = !all && members > 0 && !quorums.isEmpty();
       String own = single ? ids(host, all ? roles : others, position) + plane : "";
@@ -249,7 +253,7 @@ public final class StarterInventory {
         text.append(line(host.first(members), "", quorums, members == 1 ? plane : ""));
       }
       if (controls && !single && !(someAreMembers && members == 1)) {
-        text.append("  " + host.first(1) + ": {" + StarterKubernetes.CONTROL_PLANE + "}\n");
+        text.append("  " + host.first(1) + ": {" + StarterKubernetes.controlPlane(true) + "}\n");
       }
       missing -= members;
       position += host.count();

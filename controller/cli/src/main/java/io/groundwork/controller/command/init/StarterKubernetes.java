@@ -22,9 +22,6 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
   /** The line with which a machine reports control groups of version 1. */
   static final String CGROUP_1 = "cgroup 1";
 
-  /** The setting of the first host. */
-  static final String CONTROL_PLANE = "kubeadm: {node: control-plane}";
-
   private static final String SOURCES_AND_CLUSTER =
       """
           repository:      # {minor} follows the version, {format} is deb or rpm
@@ -63,6 +60,11 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
             + older;
   }
 
+  /** Returns the settings of a control plane. Without workers, it must take the pods. */
+  static String controlPlane(boolean hasWorkers) {
+    return "kubeadm: {node: control-plane" + (hasWorkers ? "}" : ", workloads: true}");
+  }
+
   /** Returns the further lines of the block cluster: several control planes need one address. */
   static List<String> endpoint(List<AssignedRoles> roles, List<String> addresses) {
     List<String> planes =
@@ -77,6 +79,7 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
     return List.of(
         "endpoint: "
             + YamlText.quoted(first + ":6443")
-            + "   # only the first control plane; name your load balancer before the first install");
+            + "   # only the first control plane; before the first install, name your load balancer,",
+        "# virtual_address: true   # or a free address of their subnet, which the control planes then share");
   }
 }

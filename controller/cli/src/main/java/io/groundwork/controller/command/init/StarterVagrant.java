@@ -159,7 +159,7 @@ public final class StarterVagrant {
           starter.ids(
               new HostArgument(host.getKey(), List.of(), host.getValue()), own, firstId + index);
       if (index == 0 && starter.needed().contains(StarterKubernetes.COMPONENT)) {
-        settings += ", " + StarterKubernetes.CONTROL_PLANE;
+        settings += ", " + StarterKubernetes.controlPlane(addresses.size() > 1);
       }
       text.append(
           StarterInventory.line(host.getKey(), "address: " + host.getValue(), own, settings));

@@ -35,4 +35,9 @@ record Departure(
   public List<Finding> ownFindings() {
     return PendingUsers.refuseUnlisted(plan.planContext());
   }
+
+  @Override
+  public boolean keepsCluster(String component) {
+    return !plan.planContext().inventory().with(component).isEmpty();
+  }
 }

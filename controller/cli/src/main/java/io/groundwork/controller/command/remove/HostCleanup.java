@@ -4,7 +4,9 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
+import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.HostsFile;
+import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
@@ -144,12 +146,12 @@ final class HostCleanup {
     Set<String> host = Set.of(hostRemoval.name());
     return new PhaseList(
         PhaseList.installed(runInputs, of, host, components).phases().stream()
-            .map(this::withoutUnreadable)
+            .map(this::revertible)
             .toList());
   }
 
-  /** What is on a failed disk stays as it is. */
-  private Phase withoutUnreadable(Phase phase) {
+  /** What is on a failed disk stays as it is, and so do the objects of a Kubernetes cluster. */
+  private Phase revertible(Phase phase) {
     Facts facts = planContext.facts(hostRemoval.host());
     Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
     work.replaceAll(
@@ -159,6 +161,7 @@ final class HostCleanup {
                     each ->
                         !(each instanceof Directory directory
                             && facts.isUnreadable(directory.path())))
+                .filter(each -> !(each instanceof KubernetesObjects || each instanceof HelmRelease))
                 .filter(each -> !(each instanceof File file && facts.isUnreadable(file.path())))
                 .toList());
     return phase.with(work);

@@ -246,6 +246,10 @@ final class LiveHost implements LeavingHost {
     if (!memberExit.unit().isEmpty()) {
       stop(memberExit.component(), memberExit.unit());
     }
+    if (!memberExit.cleanup().isEmpty()) {
+      Map<String, List<Resource>> work = Map.of(hostRemoval.name(), memberExit.cleanup());
+      apply(List.of(new Phase(memberExit.component(), "Leave", work)));
+    }
   }
 
   @Override

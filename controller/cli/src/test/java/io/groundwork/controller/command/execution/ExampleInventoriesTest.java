@@ -114,4 +114,20 @@ class ExampleInventoriesTest {
     HostsYaml inventory = HostsYaml.read(EXAMPLES.resolve("kubernetes-cluster.yaml"));
     assertThat(validate(inventory.set("/components/kubeadm/version", "1.99.0").write())).isZero();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.77.0.100:6443, 0",
+    "10.77.0.100:8443, 5",
+    "10.77.0.22:6443, 5",
+    "api.example.com:6443, 5",
+    "null, 5"
+  })
+  void aVirtualAddressIsAFreeIpv4AddressWithThePortOfTheApi(String endpoint, int exit) {
+    HostsYaml inventory =
+        HostsYaml.read(EXAMPLES.resolve("kubernetes-cluster.yaml"))
+            .set("/components/kubeadm/cluster/virtual_address", "true")
+            .set("/components/kubeadm/cluster/endpoint", endpoint);
+    assertThat(validate(inventory.write())).isEqualTo(exit);
+  }
 }

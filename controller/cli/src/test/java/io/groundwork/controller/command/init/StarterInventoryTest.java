@@ -8,6 +8,7 @@ import io.groundwork.controller.component.agent.AgentComponent;
 import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.nfs.NfsHosts;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.ssh.OpenSshTools;
@@ -98,6 +99,8 @@ class StarterInventoryTest {
       for (String first : List.of("10.0.0.1", "10.0.0.1-2", "10.0.0.1-5")) {
         KubernetesCluster cluster = KubernetesCluster.of(read(roles, first)).orElseThrow();
         assertThat(cluster.controlPlanes()).extracting(Host::name).containsExactly("node1");
+        assertThat(KubeNode.settings(cluster.controlPlane()).workloads())
+            .isEqualTo(cluster.workers().isEmpty());
       }
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.KubernetesMembers;
@@ -36,6 +37,7 @@ class KubernetesStatusTest {
           .facts(host)
           .listener(10250, "kubelet.service")
           .listener(6443, "kubelet.service")
+          .file(RoutedNetwork.INSTALLED_SCRIPT, "")
           .file("/proc/sys/net/bridge/bridge-nf-call-iptables", "1\n")
           .file("/proc/sys/net/bridge/bridge-nf-call-ip6tables", "1\n");
     }
@@ -54,7 +56,7 @@ class KubernetesStatusTest {
     List<StatusLine> lines = scenario.events(Event.ClusterStatus.class).get(0).lines();
     assertThat(scenario.exit()).as(lines.toString()).isEqualTo(exit);
     return lines.stream()
-        .filter(line -> line.subject().matches("pod-network|cluster-dns"))
+        .filter(line -> line.subject().matches("pod-network|cluster-dns|network-policy"))
         .map(line -> (line.host() == null ? "" : line.host() + ": ") + line.text())
         .toList();
   }
@@ -104,11 +106,20 @@ class KubernetesStatusTest {
   }
 
   @Test
-  void noRouteIsExpectedToAWorkerThatHasNotJoined() {
+  void theNetworkOfAWorkerThatHasNotJoinedIsNotChecked() {
     cluster.set("/hosts/w2", "{address: 10.77.0.99, roles: [kubeadm]}");
     assertThat(networkLines(3)).containsExactly("2 of 2 pods of CoreDNS ready");
-    assertThat(kubernetes.queries(NodeQuery.Output.class).toString())
-        .contains("=10.77.0.22")
-        .doesNotContain("=10.77.0.99");
+  }
+
+  @Test
+  void aNodeOfAnEarlierReleaseIsNamedAsUnchecked() {
+    cluster.facts("w1").wipe(RoutedNetwork.INSTALLED_SCRIPT);
+    assertThat(networkLines(0)).anyMatch(line -> line.matches("w1: .* neither checked .*"));
+  }
+
+  @Test
+  void aPolicyThatTheDefaultNetworkIgnoresIsNamed() {
+    kubernetes.objects.put("networkpolicies", "shop\tdeny-all");
+    assertThat(networkLines(0)).anyMatch(line -> line.contains("without effect: shop/deny-all"));
   }
 }

@@ -226,7 +226,8 @@ public record ComponentChecks(RunContext context) {
       for (Host host : hosts.hostsWith(name)) {
         Refusal refusal =
             removal.components().contains(name) && removal.hosts().contains(host.name())
-                ? component.revertBlockedBy(hosts, host, change.deletesData())
+                ? component.revertBlockedBy(
+                    hosts, host, change.deletesData() || change.keepsCluster(name))
                 : null;
         if (refusal != null) {
           refusals.add(refusal.failure(host.name()));

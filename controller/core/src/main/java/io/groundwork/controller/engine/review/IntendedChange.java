@@ -132,4 +132,9 @@ public interface IntendedChange {
       return ClusterPlan.join(planContext, List.of());
     }
   }
+
+  /** Returns whether only a member is uninstalled, after it has left its data to the others. */
+  default boolean keepsCluster(String component) {
+    return false;
+  }
 }

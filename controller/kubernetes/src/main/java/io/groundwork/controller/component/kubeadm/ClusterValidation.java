@@ -54,11 +54,13 @@ final class ClusterValidation {
       settings.check(host -> unused(!of(host).labels().isEmpty(), "labels"), "labels");
       settings.check(host -> unused(!of(host).taints().isEmpty(), "taints"), "taints");
       settings.check(host -> unused(!of(host).kubelet().isEmpty(), "kubelet"), "kubelet");
+      settings.check(host -> unused(of(host).workloads(), "workloads"), "workloads");
       return;
     }
     ClusterValidation validation = new ClusterValidation(inventory, cluster);
     settings.check(validation::shared, CLUSTER);
     settings.checkShared(validation.endpoint(), CLUSTER, "endpoint");
+    settings.checkShared(validation.virtualAddress(inventory), CLUSTER, "virtual_address");
     settings.checkShared(validation.podNetwork(), CLUSTER, "pod_network");
     settings.checkShared(validation.range(cluster.serviceNetwork()), CLUSTER, "service_network");
     settings.checkShared(validation.files(), CLUSTER);
@@ -120,11 +122,11 @@ final class ClusterValidation {
   private @Nullable Violation endpoint() {
     String endpoint = cluster.endpoint();
     if (endpoint == null) {
-      return controlPlanes.size() > 1
+      return controlPlanes.size() > 1 && !cluster.virtualAddress()
           ? new Violation(
               "endpoint is missing: with several control planes, the nodes need one address for all"
                   + " API servers",
-              "set HOST:PORT of a load balancer, or a virtual address")
+              "set HOST:PORT of a load balancer, or a free ADDRESS:6443 with virtual_address: true")
           : null;
     }
     return endpoint.matches("([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+]):[0-9]{1,5}")
@@ -132,6 +134,33 @@ final class ClusterValidation {
         : new Violation(
             "'" + endpoint + "' is not a valid endpoint",
             "expected HOST:PORT, for example 10.77.0.10:6443");
+  }
+
+  private @Nullable Violation virtualAddress(Inventory inventory) {
+    if (!cluster.virtualAddress()) {
+      return null;
+    }
+    String address = cluster.virtualIp().orElse("");
+    String hint =
+        "set endpoint to ADDRESS:6443, with a free address of the control planes' network";
+    if (!isIpv4(address) || !(address + ":6443").equals(cluster.endpoint())) {
+      return new Violation(
+          "virtual_address needs an endpoint with an IPv4 address and port 6443", hint);
+    }
+    for (Host host : inventory.hosts().values()) {
+      if (host.address().equals(address)) {
+        return new Violation("the virtual address " + address + " is that of " + host.name(), hint);
+      }
+      if (controlPlanes.contains(host) && !isIpv4(host.address())) {
+        return new Violation(
+            "virtual_address needs the IPv4 address of " + host.name(), "set it as its address");
+      }
+    }
+    return null;
+  }
+
+  private static boolean isIpv4(String address) {
+    return IpAddresses.isLiteral(address) && !address.contains(":");
   }
 
   private @Nullable Violation podNetwork() {
@@ -200,7 +229,7 @@ final class ClusterValidation {
               "pods is set, but the pod network of the manifest divides itself", "remove pods");
     }
     Cidr own = PodSubnet.of(cluster, host);
-    if (!IpAddresses.isLiteral(host.address()) || host.address().contains(":")) {
+    if (!isIpv4(host.address())) {
       return new Violation(
           "routes to pods need the IPv4 address of the node, not " + host.address(),
           "set an address, or cluster.network to the manifest of a pod network");

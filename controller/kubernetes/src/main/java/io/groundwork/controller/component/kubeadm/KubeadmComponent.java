@@ -30,10 +30,12 @@ import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.NetworkHealth;
 import io.groundwork.controller.component.kubeadm.cluster.NodeDrain;
+import io.groundwork.controller.component.kubeadm.cluster.NodeExit;
 import io.groundwork.controller.component.kubeadm.cluster.NodeReboot;
 import io.groundwork.controller.component.kubeadm.cluster.NodeRecovery;
 import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
-import io.groundwork.controller.component.kubeadm.cluster.WorkerExit;
+import io.groundwork.controller.component.kubeadm.cluster.NodeTaints;
+import io.groundwork.controller.component.kubeadm.cluster.VirtualAddress;
 import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
@@ -141,11 +143,21 @@ public final class KubeadmComponent
       @Override
       public void checkMembers(NodeQueries nodeQueries, Findings findings) {
         KubeadmPreflight.checkFormerEtcd(planContext, findings);
+        KubernetesCluster.of(planContext)
+            .ifPresent(
+                cluster ->
+                    new VirtualAddress(planContext, cluster).checkFree(nodeQueries, findings));
+      }
+
+      @Override
+      public void checkWork(NodeQueries nodeQueries, Findings findings) {
+        KubernetesCluster.of(planContext)
+            .ifPresent(cluster -> NodeTaints.check(planContext, cluster, nodeQueries, findings));
       }
 
       @Override
       public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
-        network(nodeQueries).ifPresent(health -> health.checkDnsPods(findings));
+        network(nodeQueries).ifPresent(health -> health.checkCluster(findings));
       }
 
       @Override
@@ -237,10 +249,8 @@ public final class KubeadmComponent
 
   @Override
   public @Nullable MemberExit exit(PlanContext all, PlanContext rest, Host host) {
-    boolean isGone = !all.facts().containsKey(host.name());
-    return KubernetesCluster.of(rest)
-        .map(cluster -> WorkerExit.of(cluster, host, isGone))
-        .orElse(null);
+
+    return KubernetesCluster.of(rest).map(new NodeExit(all, rest, host)::from).orElse(null);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPhases;
+import io.groundwork.controller.component.kubeadm.cluster.Keepalived;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
 import io.groundwork.controller.component.kubeadm.machine.ContainerRuntimePlan;
@@ -76,12 +77,20 @@ final class KubeadmPhases {
   /** Leaves out the packages, which have repositories and advice of their own. */
   Prerequisites prerequisites(KubeNode node) {
     return Prerequisites.of(prepare(node))
+        .and(ofKeepalived(node))
         .and(Prerequisites.of(unlessMember(this::start).apply(node)));
+  }
+
+  private Prerequisites ofKeepalived(KubeNode node) {
+    return Keepalived.of(planContext.inventory(), node)
+        .map(Keepalived::prerequisites)
+        .orElseGet(Prerequisites::ofUnits);
   }
 
   List<String> loggedUnits(KubeNode node) {
     List<String> units = new ArrayList<>(Prerequisites.of(start(node)).units());
     units.addAll(KernelRepair.loggedUnits(prepare(node)));
+    units.addAll(ofKeepalived(node).units());
     KubernetesClusterSettings cluster = node.settings().cluster();
     if (cluster != null && cluster.usesRoutes()) {
       units.addAll(RoutedNetwork.UNITS);

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kubeadm.cluster.ClusterEdits;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
+import io.groundwork.controller.component.kubeadm.cluster.Keepalived;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
 import io.groundwork.controller.component.kubeadm.cluster.PodNetworkLeftovers;
@@ -60,6 +61,7 @@ final class NodeRequirements {
             .request(NameServers.requests())
             .request(ContainerdConfig.PRESENT, ContainerdConfig.ORIGINAL, DaemonJson.ORIGINAL)
             .request(RoutedNetwork.UNIT_FILE)
+            .request(ClusterPreflight.ROUTES)
             .request(new FactRequest.NetworkCard(host.address()), DaemonJson.REQUEST);
     String version = KubeNode.settings(host).version().toString();
     for (ProgramArchive each : KubeNode.settings(host).archivesOfNode()) {
@@ -70,6 +72,7 @@ final class NodeRequirements {
     }
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null && KubeNode.settings(host).controlPlane()) {
+      requirements.request(Keepalived.requests());
       requirements.data(
           List.of(KubernetesMember.ETCD_DATA),
           KubeNode.controlPlanes(inventory).size() > ControlPlaneReplacement.LEAST_OTHERS
@@ -80,7 +83,8 @@ final class NodeRequirements {
     if (cluster != null) {
       requirements.request(NodeVersion.requests()).request(ClusterCertificates.requests());
       requirements.request(NodeSettings.requests(cluster));
-      requirements.inspect(List.of(ClusterUpgrade.SNAPSHOTS.path()));
+      requirements.inspect(
+          List.of(ClusterUpgrade.SNAPSHOTS.path(), RoutedNetwork.INSTALLED_SCRIPT));
       cluster.images().forEach(each -> requirements.archive(file("images", each)));
       UserManifests.sources(host).forEach(requirements::archive);
       SourceFile network = cluster.network();
@@ -114,7 +118,6 @@ final class NodeRequirements {
             KubeNode.PACKAGED_KUBEADM,
             DuplicateMachineIds.UUID,
             ClusterPreflight.BRIDGE_PLUGIN,
-            ClusterPreflight.ROUTES,
             KernelRequirements.CGROUP_2));
     return paths;
   }
@@ -157,7 +160,12 @@ final class NodeRequirements {
       openings.add(RequiredPort.tcp("etcd", 2379).through(2380).from(planes));
       openings.add(RequiredPort.tcp("kube-controller-manager", 10257).from(planes));
       openings.add(RequiredPort.tcp("kube-scheduler", 10259).from(planes));
-    } else {
+      KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
+      if (cluster != null && cluster.virtualAddress()) {
+        openings.add(RequiredPort.vrrp("keepalived").from(planes));
+      }
+    }
+    if (!KubeNode.settings(host).controlPlane() || KubeNode.settings(host).workloads()) {
       openings.add(
           RequiredPort.tcp("NodePort services", 30000).through(32767).from(nodes).fromClients());
       openings.add(

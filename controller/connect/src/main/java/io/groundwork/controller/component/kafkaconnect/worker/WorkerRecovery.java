@@ -38,6 +38,7 @@ public record WorkerRecovery(PlanContext rest) implements MemberRecovery {
         removalGates(),
         List.of(),
         Worker.UNIT,
+        List.of(),
         "its worker would join the group again, and run tasks with its old plug-ins and passwords");
   }
 

@@ -39,6 +39,7 @@ public record CombinedControllers(PlanContext planContext, Controllers controlle
         List.of(),
         List.of(),
         "",
+        List.of(),
         "");
   }
 

@@ -53,6 +53,7 @@ public record ControllerRemoval(Host host, Controllers rest, int id) {
         List.of(new ControllerRecovery.QuorumWithoutController(host, rest)),
         List.of(new VoterRemoved(rest, id)),
         Controllers.UNIT,
+        List.of(),
         "its controller would follow the others again");
   }
 

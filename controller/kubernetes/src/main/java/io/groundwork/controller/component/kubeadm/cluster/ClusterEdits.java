@@ -70,16 +70,25 @@ public final class ClusterEdits {
     podsOfNode();
     endpoint(node)
         .filter(present -> !present.equals(cluster.endpoint()))
-        .ifPresent(
-            present ->
-                check.warning(
-                    "the cluster's endpoint is "
-                        + present
-                        + ", the inventory has "
-                        + cluster.endpoint(),
-                    "only nodes that join use the new one, and it must be in the certificates of the"
-                        + " API servers",
-                    "Set kubeadm.cluster.endpoint: " + present + "."));
+        .ifPresent(this::otherEndpoint);
+  }
+
+  private void otherEndpoint(String present) {
+    String seen =
+        "the cluster's endpoint is " + present + ", the inventory has " + cluster.endpoint();
+    String restore = "Set kubeadm.cluster.endpoint: " + present;
+    if (cluster.settings().virtualAddress()) {
+      check.error(
+          seen,
+          "the nodes and certificates of a cluster do not follow to a new virtual address",
+          restore
+              + ", and virtual_address as before. docs/guides/rebuild-kubernetes.md shows how to move an endpoint.");
+    } else {
+      check.warning(
+          seen,
+          "only nodes that join use the new one, and it must be in the certificates of the API servers",
+          restore + ".");
+    }
   }
 
   /** Returns HOST:PORT at which a control plane asks the API server. */

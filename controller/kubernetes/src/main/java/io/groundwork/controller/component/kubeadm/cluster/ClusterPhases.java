@@ -60,12 +60,15 @@ public final class ClusterPhases {
     if (!cluster.settings().images().isEmpty()) {
       phases.add(phase("Images", nodes, host -> images(planContext, cluster), List.of()));
     }
+    VirtualAddress address = new VirtualAddress(planContext, cluster);
+    phases.addAll(address.phases());
     for (Host each : present(cluster.controlPlanes())) {
       String title = each.equals(first) ? "Create" : "Join";
       phases.add(phase(title, List.of(each), this::member, List.of(new ControlPlaneReady(each))));
     }
-    Gate joined = new NodesReady(first.name(), nodes, true);
-    phases.add(phase("Join", present(cluster.workers()), this::member, List.of(joined)));
+    List<Gate> joined = new ArrayList<>(address.gates().toList());
+    joined.add(new NodesReady(first.name(), nodes, true));
+    phases.add(phase("Join", present(cluster.workers()), this::member, joined));
     List<Host> absent =
         planContext.inventory().with(KubeNode.NAME).stream()
             .filter(planContext::isUnreachable)
@@ -115,7 +118,9 @@ public final class ClusterPhases {
     boolean creates = host.equals(first);
     boolean needsCertificates = !creates && node.settings().controlPlane();
     List<Resource> work = new ArrayList<>();
-    if (isReverted && node.has(ClusterUpgrade.SNAPSHOTS.path())) {
+    // A control plane that is removed sets its data aside there, after the facts were read.
+    boolean mayLeave = node.settings().controlPlane() && cluster.controlPlanes().size() > 1;
+    if (isReverted && (mayLeave || node.has(ClusterUpgrade.SNAPSHOTS.path()))) {
       work.add(ClusterUpgrade.SNAPSHOTS);
     }
     if (isReverted && cluster.settings().usesRoutes()) {
@@ -178,7 +183,10 @@ public final class ClusterPhases {
       KubeadmSettings settings = KubeNode.settings(host);
       labels.add(
           new KubernetesNodeLabels(
-              KubeNode.NAME, KubeNode.nodeName(host), settings.labels(), settings.taints()));
+              KubeNode.NAME,
+              KubeNode.nodeName(host),
+              settings.labels(),
+              NodeTaints.wanted(node(host))));
     }
     labels.sort(Comparator.comparing(Resource::id));
     return labels;

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class ClusterPreflight {
   public static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
   public static final String BRIDGE_PLUGIN = "/opt/cni/bin/bridge";
-  public static final String ROUTES = "/proc/net/route";
+  public static final FactRequest.WholeFile ROUTES = new FactRequest.WholeFile("/proc/net/route");
 
   /** Columns in the table of routes. */
   private static final int GATEWAY = 2;
@@ -41,6 +42,7 @@ public final class ClusterPreflight {
       return;
     }
     ClusterPreflight preflight = new ClusterPreflight(cluster.get(), findings);
+    new VirtualAddress(planContext, cluster.get()).check(findings);
     Optional<Version> raisedTo =
         new ClusterUpgrade(planContext, cluster.get()).pendingServerVersion();
     for (KubeNode node : cluster.get().members(planContext)) {
@@ -143,15 +145,15 @@ public final class ClusterPreflight {
         + String.join("; ", interfaces.stream().map(name -> "ip link delete " + name).toList());
   }
 
-  private record LinkRoute(String device, Cidr network) {}
+  record LinkRoute(String device, Cidr network) {}
 
   /**
    * Returns the networks of the machine's interfaces. The kernel lists them as routes without a
    * gateway, with numbers in the byte order of the machine.
    */
-  private static Stream<LinkRoute> networks(KubeNode node) {
+  static Stream<LinkRoute> networks(KubeNode node) {
     return node.facts()
-        .smallText(ROUTES)
+        .text(ROUTES)
         .orElse("")
         .lines()
         .map(line -> line.strip().split("\\s+"))

@@ -72,6 +72,10 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
                   + " run 'groundwork restore FILE --etcd'."
                   + " docs/guides/rebuild-kubernetes.md has the steps, also for two control planes."));
     }
+    return endpointRefusal();
+  }
+
+  Optional<Refusal> endpointRefusal() {
     return endpoints()
             .anyMatch(name -> name.equals(host.address()) || name.equalsIgnoreCase(host.name()))
         ? Optional.of(
@@ -95,9 +99,16 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
 
   /** Returns gates that do not depend on whether the host still runs. */
   List<Gate> gates() {
+    List<Gate> gates = apiGates();
+    gates.add(others.size(), new EtcdQuorum(asked(), host));
+    return gates;
+  }
+
+  /** Returns the gates that pass if the nodes reach ready control planes without the host. */
+  List<Gate> apiGates() {
     List<Gate> gates = new ArrayList<>();
     others.forEach(node -> gates.add(new ControlPlaneReady(node.host())));
-    gates.add(new EtcdQuorum(asked(), host));
+
     endpoints().forEach(name -> gates.add(new EndpointElsewhere(asked().name(), name, host)));
     return gates;
   }

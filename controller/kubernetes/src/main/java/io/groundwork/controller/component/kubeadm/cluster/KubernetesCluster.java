@@ -81,6 +81,11 @@ public record KubernetesCluster(
     return controlPlanes.get(0);
   }
 
+  /** Checks whether that control plane was reached, and has joined. */
+  boolean canBeAsked(PlanContext planContext) {
+    return isMember(planContext, controlPlane());
+  }
+
   /** Returns the nodes of this run that have joined: control planes first, each kind by name. */
   List<KubeNode> members(PlanContext planContext) {
     return Stream.concat(controlPlanes.stream(), workers.stream())

@@ -47,9 +47,14 @@ public record NetworkHealth(
     }
     List<String> missing = new ArrayList<>(wrongSettings(host));
     HostCheck check = new HostCheck(findings, host.name(), "pod-network");
-    if (cluster.settings().usesRoutes()) {
-      List<String> command =
-          new RoutedNetwork(planContext, cluster.settings(), host).checkCommand();
+    if (cluster.settings().usesRoutes()
+        && !planContext.facts(host).exists(RoutedNetwork.INSTALLED_SCRIPT)) {
+      check.warning(
+          "the routes and rules of the pods are neither checked nor restored",
+          RoutedNetwork.INSTALLED_SCRIPT + " is missing",
+          "Run 'groundwork install'.");
+    } else if (cluster.settings().usesRoutes()) {
+      List<String> command = List.of("/bin/sh", RoutedNetwork.INSTALLED_SCRIPT, "check");
       QueryResult<Answer.Text> result =
           nodeQueries.ask(host.name(), new NodeQuery.Output(command, CHECK_MILLIS));
       if (result.isFailed()) {
@@ -112,13 +117,35 @@ public record NetworkHealth(
     }
   }
 
-  /** Checks that CoreDNS has a ready pod. */
-  public void checkDnsPods(Findings findings) {
-    Host asked = cluster.controlPlane();
-    if (!planContext.facts().containsKey(asked.name())
-        || !KubeNode.isMember(asked, planContext.facts(asked))) {
-      return;
+  /** Checks that CoreDNS has a ready pod, and that no NetworkPolicy is ignored. */
+  public void checkCluster(Findings findings) {
+    if (cluster.canBeAsked(planContext)) {
+      checkDnsPods(findings);
+      if (cluster.settings().usesRoutes()) {
+        checkPolicies(findings);
+      }
     }
+  }
+
+  private void checkPolicies(Findings findings) {
+    List<String> columns = List.of(".metadata.namespace", ".metadata.name");
+    var query = new KubernetesQuery.Objects("networkpolicies", "", "", columns, CHECK_MILLIS);
+    String policies =
+        nodeQueries.ask(cluster.controlPlane().name(), query).mapOrElse(Answer.Text::text, "");
+    if (!policies.isBlank()) {
+      findings.add(
+          Finding.warning(
+              null,
+              "network-policy",
+              "NetworkPolicy without effect: "
+                  + Format.shortList(policies.replace('\t', '/').lines().toList()),
+              "the default pod network lets every pod reach every other",
+              "To enforce policies, create the cluster with Calico or Cilium as kubeadm.cluster.network."));
+    }
+  }
+
+  private void checkDnsPods(Findings findings) {
+    Host asked = cluster.controlPlane();
     QueryResult<Answer.Text> table =
         nodeQueries.ask(
             asked.name(),

@@ -78,18 +78,7 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
 
   @Override
   public List<Gate> removalGates() {
-    if (!hasCluster()) {
-      return List.of();
-    }
-    return List.of(
-        isControlPlane()
-            ? new Refused(
-                host.name(),
-                "worker",
-                host.name()
-                    + " ran a control plane of the Kubernetes cluster, and only workers can be removed;"
-                    + " run 'etcdctl member remove' and 'kubectl delete node', and delete it from the inventory")
-            : new ControlPlaneReady(cluster().controlPlane()));
+    return hasCluster() ? List.of(new ControlPlaneReady(cluster().controlPlane())) : List.of();
   }
 
   @Override
@@ -117,7 +106,7 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
     List<Step> steps = new ArrayList<>();
     if (isAway(own)) {
       replacement().ifPresent(each -> steps.add(each.memberRemoved()));
-      steps.add(new WorkerExit.NodeRemoved(cluster().controlPlane().name(), host, true));
+      steps.add(new NodeExit.NodeRemoved(cluster().controlPlane().name(), host, true));
     }
     return steps;
   }

@@ -10,11 +10,13 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Passes when a pod on each node reaches a pod on every other node, and the DNS service. The pods
- * are created for the check, and deleted afterwards.
+ * are created for the check, and deleted afterwards. One more has no tolerations, and must start if
+ * a node admits it.
  *
  * @param nodes those that take part in this run
  * @param absent those that cannot be reached; a pod there might never start
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, String image)
     implements ClusterGate, TrialGate {
   private static final String NAME = "groundwork-network-check";
+  private static final String ORDINARY = "groundwork-ordinary-check";
   private static final String LABEL = "app=" + NAME;
   private static final String DNS_NAME = "kubernetes.default.svc.cluster.local";
 
@@ -30,22 +33,34 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
   private static final String PORT = ":9";
 
   /** Time for the pods to start. It must suffice for a slow node: each check has new pods. */
-  private static final int START_MILLIS = 180_000;
+  private static final int START_MILLIS = 240_000;
+
+  /** Time after which the wait looks for a cause that is certain. */
+  private static final int ROUND_MILLIS = 20_000;
+
+  /**
+   * Events of a missing image, a missing plugin, a taken bridge, and a rule that forbids the pods.
+   */
+  private static final Pattern CERTAIN =
+      Pattern.compile(
+          "pull image.*(not found|no such host|denied|[Uu]nauthorized)|failed to find plugin"
+              + "|already has an IP address different|violates PodSecurity|denied (the )?request|failed quota");
 
   private static final List<String> POD =
       List.of(".spec.nodeName", ".metadata.uid", ".status.podIP", ".metadata.deletionTimestamp");
   private static final String WAITING = ".status.containerStatuses[*].state.waiting.";
   private static final List<String> CONTAINER =
       List.of(".metadata.name", ".spec.nodeName", WAITING + "reason", WAITING + "message");
-  private static final List<String> EVENT = List.of(".type", ".involvedObject.name", ".message");
+  private static final List<String> EVENT = List.of(".type", ".involvedObject.uid", ".message");
 
   private static final String MANIFEST =
       """
       apiVersion: apps/v1
-      kind: DaemonSet
+      kind: %4$s
       metadata:
         name: %1$s
         namespace: %2$s
+        labels: {app: %1$s}
       spec:
         selector:
           matchLabels: {app: %1$s}
@@ -55,7 +70,7 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
           spec:
             automountServiceAccountToken: false
             terminationGracePeriodSeconds: 1
-            tolerations: [{operator: Exists}]
+            tolerations: [%5$s]
             containers:
               - {name: pause, image: "%3$s"}
       """;
@@ -80,7 +95,10 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
 
   @Override
   public Verdict attempt(NodeTrials nodeTrials) {
-    String manifest = MANIFEST.formatted(NAME, SYSTEM, image) + affinity();
+    String manifest =
+        manifest("DaemonSet", NAME, "{operator: Exists}")
+            + "---\n"
+            + manifest("Deployment", ORDINARY, "");
     QueryResult<Answer.Text> created =
         nodeTrials.attempt(
             controlPlane, new KubernetesQuery.Temporary(manifest, false, KUBECTL_MILLIS));
@@ -96,6 +114,10 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
         : verdict;
   }
 
+  private String manifest(String kind, String name, String tolerations) {
+    return MANIFEST.formatted(name, SYSTEM, image, kind, tolerations) + affinity();
+  }
+
   private String affinity() {
     return absent.isEmpty()
         ? ""
@@ -106,31 +128,79 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
   }
 
   private Verdict start(NodeQueries nodeQueries) {
-    QueryResult<Answer.Text> started =
-        nodeQueries.ask(
-            controlPlane, new KubernetesQuery.RolledOut("daemonset/" + NAME, SYSTEM, START_MILLIS));
-    if (started.isAnswered()) {
-      return evaluate(
-          nodeQueries,
-          "services",
-          "k8s-app=kube-dns",
-          List.of(".spec.clusterIP"),
-          services -> connect(nodeQueries, services));
+    Verdict started = await(nodeQueries, "daemonset/" + NAME);
+    if (started instanceof Verdict.Pass) {
+      started =
+          evaluate(
+              nodeQueries,
+              "nodes",
+              "",
+              NodeTaints.COLUMNS,
+              rows -> awaitOrdinary(nodeQueries, rows));
     }
-    // The answer only counts the pods. The events say why one does not start.
+    return started instanceof Verdict.Pass
+        ? evaluate(
+            nodeQueries,
+            "services",
+            "k8s-app=kube-dns",
+            List.of(".spec.clusterIP"),
+            services -> connect(nodeQueries, services))
+        : started;
+  }
+
+  private Verdict awaitOrdinary(NodeQueries nodeQueries, List<List<String>> taints) {
+    List<String> names = nodes.stream().map(KubeNode::nodeName).toList();
+    return taints.stream()
+            .anyMatch(row -> names.contains(row.get(0)) && NodeTaints.repelling(row).isEmpty())
+        ? await(nodeQueries, "deployment/" + ORDINARY)
+        : new Verdict.Pass("no node admits it");
+  }
+
+  private Verdict await(NodeQueries nodeQueries, String workload) {
+    for (int waited = ROUND_MILLIS; ; waited += ROUND_MILLIS) {
+      QueryResult<Answer.Text> started =
+          nodeQueries.ask(
+              controlPlane, new KubernetesQuery.RolledOut(workload, SYSTEM, ROUND_MILLIS));
+      if (started.isAnswered()) {
+        return Verdict.ofText(started);
+      }
+      Verdict verdict =
+          evaluate(
+              nodeQueries,
+              "daemonsets,replicasets,pods",
+              "app=" + workload.split("/", 2)[1],
+              List.of(".metadata.uid", ".status.phase"),
+              objects -> explain(nodeQueries, objects, started.why()));
+      if (verdict instanceof Verdict.Never || waited >= START_MILLIS) {
+        return verdict;
+      }
+    }
+  }
+
+  /** The events say why a pod does not start. Those of earlier checks stay for an hour. */
+  private Verdict explain(NodeQueries nodeQueries, List<List<String>> objects, String otherwise) {
+    List<String> waiting =
+        objects.stream()
+            .filter(row -> !row.get(1).equals("Running"))
+            .map(row -> row.get(0))
+            .toList();
     return evaluate(
         nodeQueries,
         "events",
         "",
         EVENT,
-        events ->
-            new Verdict.NotYet(
-                "pods do not start: "
-                    + events.stream()
-                        .filter(e -> e.get(0).equals("Warning") && e.get(1).startsWith(NAME))
-                        .map(e -> e.get(2))
-                        .reduce((first, last) -> last)
-                        .orElse(started.why())));
+        events -> {
+          String why = otherwise;
+          for (List<String> event : events) {
+            if (event.get(0).equals("Warning") && waiting.contains(event.get(1))) {
+              why = event.get(2);
+              if (CERTAIN.matcher(why).find()) {
+                return new Verdict.Never("pods cannot start: " + why);
+              }
+            }
+          }
+          return new Verdict.NotYet("pods do not start: " + why);
+        });
   }
 
   private Verdict connect(NodeQueries nodeQueries, List<List<String>> services) {

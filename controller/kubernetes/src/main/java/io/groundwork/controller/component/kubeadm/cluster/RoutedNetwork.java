@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** One node's part of the pod network that Groundwork makes if no manifest brings one. */
 public record RoutedNetwork(
@@ -39,6 +38,9 @@ public record RoutedNetwork(
   private static final String RELEASED_LINES =
       "(?m)^(# Outside of the cluster|Exec\\w+=-?/usr/bin/env (ip route replace|iptables -w -t nat)).*\n";
 
+  /** With the argument {@code check}, it only prints what is missing. */
+  public static final String INSTALLED_SCRIPT = TIMER.script();
+
   private static final String SCRIPT = Templates.verbatim(RoutedNetwork.class, "pod-network.sh");
 
   /** Returns the settings of the network plugins, which connect a pod to its node. */
@@ -50,20 +52,12 @@ public record RoutedNetwork(
 
   /** The timer comes last, so that a reset stops it before it removes the routes. */
   List<Resource> resources(boolean isReverted) {
-    List<Resource> work =
-        new ArrayList<>(TIMER.files(planContext.facts(host), script(other -> true)));
+    List<Resource> work = new ArrayList<>(TIMER.files(planContext.facts(host), script()));
     work.add(new Unit(KubeNode.NETWORK_UNIT, unit(isReverted)));
     work.add(new Service(KubeNode.NETWORK_UNIT, List.of(), "", ""));
-    work.add(new PodRoutes(settings.podNetwork().text(), gateways(other -> true)));
+    work.add(new PodRoutes(settings.podNetwork().text(), gateways()));
     work.add(TIMER.started());
     return work;
-  }
-
-  /**
-   * Returns the command that prints what is missing. The node's own script may be older, or absent.
-   */
-  List<String> checkCommand() {
-    return List.of("sh", "-c", script(this::mayHavePods), TIMER.subject(), "check");
   }
 
   /** A reset must not take an earlier release's unit for an edited one. */
@@ -77,23 +71,18 @@ public record RoutedNetwork(
         .orElse(unit);
   }
 
-  private boolean mayHavePods(Host node) {
-    return !planContext.facts().containsKey(node.name())
-        || KubeNode.isMember(node, planContext.facts(node));
-  }
-
-  private String script(Predicate<Host> isRouted) {
+  private String script() {
     StringJoiner routes = new StringJoiner("\n  ");
-    gateways(isRouted).forEach((pods, node) -> routes.add(pods + "=" + node));
+    gateways().forEach((pods, node) -> routes.add(pods + "=" + node));
     return SCRIPT
         .replace("@network@", settings.podNetwork().text())
         .replace("@routes@", routes.toString());
   }
 
-  private Map<String, String> gateways(Predicate<Host> isRouted) {
+  private Map<String, String> gateways() {
     Map<String, String> gateways = new TreeMap<>();
     for (Host other : planContext.inventory().with(KubeNode.NAME)) {
-      if (!other.equals(host) && isRouted.test(other)) {
+      if (!other.equals(host)) {
         gateways.put(pods(other), other.address());
       }
     }

@@ -75,6 +75,12 @@ public record KubeadmSettings(
     @Setting(doc = "Role of the node: control-plane or worker.", value = "worker", hostOnly = true)
         @OnChange(REFUSED)
         Node node,
+    @Setting(doc = "Whether a control plane takes ordinary pods.", value = "false")
+        @OnChange(
+            value = NO_RESTART,
+            note = "The control plane's taint is removed, or put back. Running pods stay.",
+            see = "docs/guides/kubernetes-control-planes.md#ordinary-pods")
+        boolean workloads,
     @Setting(doc = "Labels of the node in the cluster.", value = "{}")
         @OnChange(value = NO_RESTART, note = "Added and removed.")
         Map<String, String> labels,

@@ -10,6 +10,7 @@ import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of the Kubernetes cluster that Groundwork creates with kubeadm. */
@@ -23,6 +24,16 @@ public record KubernetesClusterSettings(
             note = "A warning: only nodes that join use it.",
             see = "docs/guides/kubernetes.md#several-control-planes")
         @Nullable String endpoint,
+    @Setting(
+            doc =
+                "Whether keepalived holds the endpoint's address on a control plane whose API server is ready.",
+            value = "false")
+        @OnChange(
+            value = DEPENDS,
+            note =
+                "Added: keepalived starts, if the cluster has this endpoint. Removed: refused until you have disabled keepalived.",
+            see = "docs/guides/kubernetes-control-planes.md")
+        boolean virtualAddress,
     @Setting(doc = "Network of the pods.", value = "10.244.0.0/16") @OnChange(REFUSED)
         Cidr podNetwork,
     @Setting(doc = "Network of the services.", value = "10.96.0.0/16") @OnChange(REFUSED)
@@ -90,5 +101,11 @@ public record KubernetesClusterSettings(
   /** Checks whether routes between the nodes connect the pods. */
   public boolean usesRoutes() {
     return network == null;
+  }
+
+  /** Returns the address that keepalived holds; empty without {@code virtual_address}. */
+  public Optional<String> virtualIp() {
+    return Optional.ofNullable(virtualAddress ? endpoint : null)
+        .map(each -> each.replaceFirst(":\\d+$", ""));
   }
 }

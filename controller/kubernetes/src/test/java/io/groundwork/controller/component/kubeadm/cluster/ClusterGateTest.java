@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks what the gates conclude from the objects of a cluster. */
 class ClusterGateTest {
+  private static final String OF_CHECK = "daemonsets,replicasets,pods app=groundwork-network-check";
   private static final String PODS = "pods reach each other and DNS";
   private final PlanContextBuilder cluster =
       PlanContextBuilder.kubernetesNodes("1.29.6").set("/components/kubeadm/cluster", "{}");
@@ -79,7 +80,8 @@ class ClusterGateTest {
                 "from a pod on cp1: no answer; kube-proxy-b on w1: ErrImagePull: no such host"));
     kubernetes.answers.put(RolledOut.class, new Answer.Failure("timed out", false));
     assertThat(check(PODS)).isEqualTo(new Verdict.NotYet("pods do not start: timed out"));
-    kubernetes.objects.put("events", "Warning\tgroundwork-network-check-x\tno plugin \"bridge\"\n");
+    kubernetes.objects.put(OF_CHECK, "u1\tPending");
+    kubernetes.objects.put("events", "Warning\tu1\tno plugin \"bridge\"\n");
     assertThat(check(PODS))
         .isEqualTo(new Verdict.NotYet("pods do not start: no plugin \"bridge\""));
     assertThat(kubernetes.queries(Temporary.class)).filteredOn(Temporary::isDeletion).hasSize(4);
@@ -87,8 +89,39 @@ class ClusterGateTest {
 
   @Test
   void podsOfASlowNodeHaveMinutesToStartBeforeTheyAreDeleted() {
+    kubernetes.answers.put(RolledOut.class, new Answer.Failure("timed out", false));
     check(PODS);
-    assertThat(kubernetes.queries(RolledOut.class).get(0).timeoutMillis()).isGreaterThan(120_000);
+    assertThat(
+            kubernetes.queries(RolledOut.class).stream().mapToInt(RolledOut::timeoutMillis).sum())
+        .isGreaterThan(120_000);
+  }
+
+  @Test
+  void aCertainCauseEndsTheWaitUnlessItsPodIsGoneOrRuns() {
+    kubernetes.answers.put(RolledOut.class, new Answer.Failure("timed out", false));
+    kubernetes.objects.put("events", "Warning\tu1\tfailed to find plugin \"bridge\"\n");
+    kubernetes.objects.put(OF_CHECK, "u1\tPending");
+    assertThat(check(PODS))
+        .isEqualTo(new Verdict.Never("pods cannot start: failed to find plugin \"bridge\""));
+    assertThat(kubernetes.queries(RolledOut.class)).hasSize(1);
+
+    for (String pods : List.of("u2\tPending", "u1\tRunning")) {
+      kubernetes.objects.put(OF_CHECK, pods);
+      assertThat(check(PODS)).isInstanceOf(Verdict.NotYet.class);
+    }
+  }
+
+  @Test
+  void aPodWithoutTolerationsIsAwaitedOnlyIfANodeAdmitsIt() {
+    kubernetes.objects.put("nodes", NodeTaintsTest.row("cp1", "a") + NodeTaintsTest.row("w1", "b"));
+    assertThat(check(PODS)).isInstanceOf(Verdict.Pass.class);
+    assertThat(kubernetes.queries(RolledOut.class)).hasSize(1);
+
+    kubernetes.objects.put("nodes", NodeTaintsTest.row("cp1", "a") + "w1\t");
+    check(PODS);
+    assertThat(kubernetes.queries(RolledOut.class))
+        .extracting(RolledOut::workload)
+        .endsWith("deployment/groundwork-ordinary-check");
   }
 
   @Test
