@@ -46,6 +46,7 @@ clusters:
         components/metrics/jmx_agent/download: hosts
         components/node-exporter/download: hosts
       - {components/jdk/archive: /new/jdk.tar.gz, components/jdk/sha256: DIGEST}
+      - {components/jdk/package: openjdk-17-jre-headless, components/jdk/archive: null}
       - components/kafka/version: 4.3.1
       - {components/kafka/archive: /new/kafka_2.13-4.3.0.tgz, components/kafka/sha256: DIGEST}
       - components/kafka/heap: 2g
@@ -163,6 +164,7 @@ clusters:
         node3: {address: 10.77.0.13, roles: [zookeeper], zookeeper: {id: 3}}
     edits:
       - {components/jdk/archive: /new/jdk.tar.gz, components/jdk/sha256: DIGEST}
+      - {components/jdk/package: openjdk-17-jre-headless, components/jdk/archive: null}
       - components/zookeeper/version: 3.8.6
       - {components/zookeeper/archive: /new/apache-zookeeper-3.8.4-bin.tgz, components/zookeeper/sha256: DIGEST}
       - components/zookeeper/heap: 1g

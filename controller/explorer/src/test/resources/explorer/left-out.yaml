@@ -18,7 +18,7 @@ settings:
      kafka.plugins.download, kafka.plugins.sha256, kafka.plugins.sha512,
      metrics.jmx_agent.download, metrics.jmx_agent.sha256, metrics.jmx_agent.sha512]
   The lab packs only one JDK:
-    [jdk.archive]
+    [jdk.archive, jdk.package]
   They need a company's CA, OAuth provider, KDC or database:
     [security.certificates, security.oauth.*, security.kerberos.*, security.users.subject, kafka-connect.plugins.*]
   The source of the standby has no TLS:

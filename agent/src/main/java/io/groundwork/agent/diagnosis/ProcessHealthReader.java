@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +38,19 @@ public record ProcessHealthReader(Path root, CommandRunner commands) {
           maps(proc, unit.mainPid()),
           unit.get("NRestarts").equals("0") ? null : crash(query.unit(), unit),
           unit.mainPid() == 0 || !List.of("disabled", "masked").contains(unit.fileState()),
-          unit.mainPid() == 0 ? List.of() : new StartedFiles(root, query.unit()).changed());
+          unit.mainPid() == 0 ? List.of() : new StartedFiles(root, query.unit()).changed(),
+          isJavaUpdated(proc, unit.mainPid()));
     } catch (IOException e) {
       return new Answer.Failure(String.valueOf(e.getMessage()), false);
+    }
+  }
+
+  private static boolean isJavaUpdated(ProcFiles proc, int pid) throws IOException {
+    try {
+      Path program = Files.readSymbolicLink(proc.resolve("/proc/" + pid + "/exe"));
+      return program.toString().matches("/usr/lib/jvm/.* \\(deleted\\)");
+    } catch (NoSuchFileException e) {
+      return false; // The process has ended.
     }
   }
 

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param crash the last one; null if there was none since the boot or the last deliberate stop
  * @param startsAtBoot false only for a running unit that is not enabled
  * @param changed the files and programs that are no longer as the process found them at its start
+ * @param isJavaUpdated whether the system has replaced the packaged Java that it runs on
  */
 public record ProcessHealth(
     @Nullable Use files,
     @Nullable Use maps,
     @Nullable Crash crash,
     boolean startsAtBoot,
-    List<String> changed)
+    List<String> changed,
+    boolean isJavaUpdated)
     implements Answer {
 
   /** Asks systemd, the kernel and, only after a crash, the journal. */

@@ -48,6 +48,8 @@ public sealed interface Resource
         HandBack,
         HostsFile,
         HugePages,
+        JavaLink,
+        JavaLink.Reverted,
         KernelModule,
         Link,
         Directory.Reverted,

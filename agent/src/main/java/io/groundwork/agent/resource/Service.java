@@ -26,6 +26,12 @@ import java.util.Optional;
  */
 public record Service(String unit, List<String> inputs, String record, String marker)
     implements Resource {
+  /** The reason for a restart of a service whose own files are all current. */
+  public static final Difference JAVA_UPDATED =
+      Difference.described(
+          Drift.RESTART,
+          "started before the update of Java's package",
+          "started with the current files");
 
   @Override
   public String id() {
@@ -78,12 +84,19 @@ public record Service(String unit, List<String> inputs, String record, String ma
         return restart("started with a different version of %s", input);
       }
     }
+    if (marker.isEmpty() || state.mainPid() <= 0) {
+      return Optional.empty();
+    }
     try {
-      return marker.isEmpty()
-              || state.mainPid() <= 0
-              || node.environment(state.mainPid()).contains(marker)
-          ? Optional.empty()
-          : restart("started with a different unit file");
+      List<String> environment = node.environment(state.mainPid());
+      if (!environment.contains(marker)) {
+        return restart("started with a different unit file");
+      }
+      boolean isUpdated =
+          environment.stream()
+                  .anyMatch(each -> each.matches("JAVA_HOME=.*/" + JavaLink.PREFIX + ".*"))
+              && node.readLink("/proc/" + state.mainPid() + "/exe").endsWith(" (deleted)");
+      return isUpdated ? Optional.of(JAVA_UPDATED) : Optional.empty();
     } catch (NoSuchFileException e) {
       // It serves no more, so its next start interrupts nothing.
       return Optional.of(new Difference(Drift.RUNNING, "ended", "active"));

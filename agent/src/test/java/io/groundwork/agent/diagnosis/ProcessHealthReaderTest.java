@@ -82,7 +82,8 @@ class ProcessHealthReaderTest {
                 new ProcessHealth.Use(2, 65530),
                 null,
                 true,
-                List.of()));
+                List.of(),
+                false));
   }
 
   @Test

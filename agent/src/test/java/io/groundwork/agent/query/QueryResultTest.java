@@ -67,7 +67,7 @@ class QueryResultTest {
     return Stream.of(
         new Answer.Numeric(-1),
         new PortResults(List.of(PortResults.Result.ANSWERED)),
-        new ProcessHealth(null, null, null, true, List.of()),
+        new ProcessHealth(null, null, null, true, List.of(), false),
         new DamagedFiles(
             List.of(
                 new DamagedFiles.DamagedFile(
@@ -77,7 +77,12 @@ class QueryResultTest {
                     new DamagedFiles.Fallback.TopicId("c"))),
             List.of("d-0")),
         new ProcessHealth(
-            new ProcessHealth.Use(1, 2), null, new ProcessHealth.Crash(3, 4, ""), true, List.of()),
+            new ProcessHealth.Use(1, 2),
+            null,
+            new ProcessHealth.Crash(3, 4, ""),
+            true,
+            List.of(),
+            false),
         new HostAnswer.Listings(Map.of("/a", List.of("b"), "/c", List.of())),
         new HostAnswer.Classes(Map.of("a.B", List.of("/b.jar")), null),
         new HostAnswer.Plugins("", List.of("a.B"), null),

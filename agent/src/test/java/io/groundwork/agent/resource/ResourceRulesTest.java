@@ -100,6 +100,8 @@ class ResourceRulesTest {
             true),
         new NfsThreads(16),
         new HugePages("never"),
+        new JavaLink("/opt/jdk", "openjdk-17-jre"),
+        new JavaLink.Reverted("/opt/jdk/package-openjdk-17-jre"),
         new SeLinux("enforcing", false),
         new SeLinux("enforcing", true),
         new Firewall(List.of("9092/tcp 10.77.0.11", "2181/tcp 10.0.0.0/8"), false),
@@ -348,6 +350,8 @@ class ResourceRulesTest {
     FakeSystemd.FakeUnit rival = machine.systemd.unit("rival.service");
     rival.active = "active";
     rival.enabled = true;
+    machine.put("/usr/lib/jvm/java-17/bin/java", "");
+    machine.put("/var/lib/dpkg/info/openjdk-17-jre.list", "/usr/lib/jvm/java-17/bin\n");
     machine.former.install();
     SegmentFiles.write(machine.at("/full/junk-0"), 0, 1);
     SegmentFiles.write(machine.at("/full/gone-0"), 0, 1);

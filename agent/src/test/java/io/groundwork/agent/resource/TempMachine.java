@@ -258,6 +258,8 @@ public final class TempMachine implements CommandRunner {
           argv.contains("helm")
               ? kubernetes.run(argv)
               : new FakeApt(at("/var/lib/dpkg/status")).run(argv);
+      case "dpkg-query" ->
+          new CommandResult(0, Files.readString(at("/var/lib/dpkg/info/" + argv.get(2) + ".list")));
       case "exportfs" -> {
         String text = Files.readString(at(Exports.PATH)).replaceFirst("#.*\n", "");
         put("/var/lib/nfs/etab", text.replace(" ", "\t"));

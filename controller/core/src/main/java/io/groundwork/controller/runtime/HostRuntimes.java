@@ -127,7 +127,7 @@ public final class HostRuntimes implements RuntimeProvider {
     all.add(this::own);
     Stream.concat(Stream.of(host), inventory.hosts().values().stream())
         .filter(each -> each.has(HostJdk.NAME))
-        .map(HostJdk::archiveSpec)
+        .flatMap(each -> HostJdk.archiveSpec(each).stream())
         .filter(spec -> locations.add(spec.location()))
         .forEachOrdered(spec -> all.add(() -> fromArchive(spec)));
     if (offered != null) {

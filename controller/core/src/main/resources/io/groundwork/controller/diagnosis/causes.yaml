@@ -370,13 +370,13 @@
 - name: java-too-old
   pattern: 'UnsupportedClassVersionError: (?<class>\S+) has been compiled by a more recent version of the Java Runtime \(class file version (?<needs>\d+)\.\d+\), this version of the Java Runtime only recognizes class file versions up to (?<has>\d+)'
   means: the Java version of this host is too old for this release, which needs class file version ${needs}; this Java supports up to ${has} (52 is Java 8, 55 is 11, 61 is 17)
-  next: Set jdk.archive to a JDK that the release supports.
+  next: Set jdk.archive or jdk.package to a JDK that the release supports.
   lasts: true
 
 - name: java-too-new
   pattern: 'UnsupportedOperationException: getSubject is (?:not supported|supported only if a security manager is allowed)'
   means: the Java version of this host is too new for this release, which needs a login method that Java 24 removed
-  next: Set jdk.archive to Java 17.
+  next: Set jdk.archive or jdk.package to Java 17.
   lasts: true
 
 - name: java-option-unknown

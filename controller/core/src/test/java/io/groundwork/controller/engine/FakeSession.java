@@ -270,7 +270,7 @@ public class FakeSession implements Session {
     }
     if (query instanceof ProcessHealth.Query asked) {
       return processes.getOrDefault(
-          asked.unit(), new ProcessHealth(null, null, null, true, List.of()));
+          asked.unit(), new ProcessHealth(null, null, null, true, List.of(), false));
     }
     if (query instanceof DamagedFiles.Query asked) {
       return damage.apply(asked);

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.baseline.BaselineSettings;
+import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.shared.installed.FormerSystem.FormerUser;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
@@ -117,7 +118,7 @@ final class NewSystemChecks {
         tied.add("the repository " + repository.name());
       } else if (resource instanceof Packages packages) {
         packages.wanted().stream()
-            .filter(each -> namesRelease(each.version()))
+            .filter(each -> namesRelease(each.version()) || packages.owner().equals(HostJdk.NAME))
             .forEach(each -> tied.add("the package " + each));
       }
     }

@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.FileBackup;
 import io.groundwork.agent.resource.FileCopy;
+import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.ProgramFile;
@@ -119,6 +120,8 @@ record UnmanagedFiles(RunContext context, Host host, List<Phase> phases) {
   private static boolean covers(Resource resource, String path) {
     List<String> own = new ArrayList<>(NamedPaths.inCondition(resource));
     if (resource instanceof Link link) {
+      own.add(link.path());
+    } else if (resource instanceof JavaLink link) {
       own.add(link.path());
     } else if (resource instanceof ProgramFile program) {
       own.add(program.path());

@@ -132,7 +132,7 @@ class InspectedInventoryTest {
         .map(kafka -> kafka.heap() + " " + kafka.logDirs())
         .containsExactly("6g [/home/kafka-data]", "512m [/var/lib/kafka]");
     assertThat(read)
-        .map(host -> HostJdk.archiveSpec(host).location())
+        .map(host -> HostJdk.archiveSpec(host).orElseThrow().location())
         .containsExactly(Temurin.X64.url(), Temurin.AARCH64.url());
   }
 

@@ -160,11 +160,22 @@ class MemberHealthTest {
         .processes
         .put(
             "kafka-controller.service",
-            new ProcessHealth(null, null, null, false, List.of("/etc/a")));
+            new ProcessHealth(null, null, null, false, List.of("/etc/a"), false));
 
     assertThat(findings())
         .hasSize(2)
         .allMatch(each -> each.startsWith("WARNING node3 not-as-installed"));
+  }
+
+  @Test
+  void aMemberOnAReplacedJavaIsAWarning() {
+    scenario
+        .nodes
+        .get("node3")
+        .processes
+        .put("kafka.service", new ProcessHealth(null, null, null, true, List.of(), true));
+
+    assertThat(findings()).singleElement().asString().startsWith("WARNING node3 restart-due");
   }
 
   @Test
@@ -179,7 +190,7 @@ class MemberHealthTest {
         .forEach(
             node ->
                 node.processes.put(
-                    "kafka.service", new ProcessHealth(null, null, crash, true, List.of())));
+                    "kafka.service", new ProcessHealth(null, null, crash, true, List.of(), false)));
     scenario.nodes.get("node2").facts.clock("1970-01-01T00:12:00Z");
 
     assertThat(findings())
@@ -205,7 +216,8 @@ class MemberHealthTest {
                 new ProcessHealth.Use(80, 100),
                 null,
                 true,
-                List.of()));
+                List.of(),
+                false));
     assertThat(findings())
         .singleElement()
         .asString()

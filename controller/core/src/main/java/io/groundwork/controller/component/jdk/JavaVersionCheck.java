@@ -2,6 +2,7 @@ package io.groundwork.controller.component.jdk;
 
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class JavaVersionCheck {
     int java = jdk.feature();
     String seen = "Kafka " + kafka + " on Java " + jdk.version();
     if (kafka.number(0) >= 4) {
-      kafka4(check, seen, java);
+      kafka4(check, seen, jdk);
       return;
     }
     boolean adapted = kafka.atLeast("3.9.2");
@@ -41,7 +42,7 @@ public final class JavaVersionCheck {
           java < 8
               ? "Kafka needs Java 8 or later"
               : "brokers fail with 'getSubject is not supported'",
-          "Set jdk.archive to a JDK 17 tarball.");
+          useJava17(jdk));
     } else if (java == 17 && !kafka.atLeast("3.1")) {
       check.pass(seen + ", which is newer than this release");
     } else if (LONG_TERM.contains(java) || (java == 21 && kafka.atLeast("3.9"))) {
@@ -56,18 +57,18 @@ public final class JavaVersionCheck {
   public static void module(
       HostCheck check, PlanContext planContext, Host host, String module, String why) {
     HostJdk jdk = jdkOrNull(planContext, host);
-    String modules = jdk == null ? null : jdk.archive().release().get("MODULES");
-    if (jdk != null && modules != null && !List.of(modules.split(" ", -1)).contains(module)) {
+    ArchiveFile archive = jdk == null ? null : jdk.archive();
+    String modules = archive == null ? null : archive.release().get("MODULES");
+    if (archive != null && modules != null && !List.of(modules.split(" ", -1)).contains(module)) {
       check.error(
-          jdk.archive().name() + " has no module " + module,
-          why,
-          "Set jdk.archive to a complete JDK.");
+          archive.name() + " has no module " + module, why, "Set jdk.archive to a complete JDK.");
     }
   }
 
-  private static void kafka4(HostCheck check, String seen, int java) {
+  private static void kafka4(HostCheck check, String seen, HostJdk jdk) {
+    int java = jdk.feature();
     if (java < 17) {
-      check.error(seen, "Kafka 4 needs Java 17 or later", "Set jdk.archive to a JDK 17 tarball.");
+      check.error(seen, "Kafka 4 needs Java 17 or later", useJava17(jdk));
     } else if (java == 17 || java == 21 || java == 25) {
       check.pass(seen);
     } else {
@@ -88,17 +89,19 @@ public final class JavaVersionCheck {
     int java = jdk.feature();
     String seen = "ZooKeeper " + zookeeper + " on Java " + jdk.version();
     if (java < 8 || java == 9 || java == 10) {
-      check.error(
-          seen, "ZooKeeper needs Java 8, or 11 or later", "Set jdk.archive to a JDK 17 tarball.");
+      check.error(seen, "ZooKeeper needs Java 8, or 11 or later", useJava17(jdk));
     } else if (java < 17 && zookeeper.atLeast("3.10")) {
-      check.error(
-          seen, "ZooKeeper 3.10 needs Java 17 or later", "Set jdk.archive to a JDK 17 tarball.");
+      check.error(seen, "ZooKeeper 3.10 needs Java 17 or later", useJava17(jdk));
     } else if (isTested(zookeeper, java)) {
       check.pass(seen);
     } else {
       String safe = zookeeper.atLeast("3.6") ? "Use JDK 17." : "Use JDK 8.";
       check.warning(seen, "this release is not known to be tested with this Java version", safe);
     }
+  }
+
+  private static String useJava17(HostJdk jdk) {
+    return "Set " + jdk.setting() + " to a JDK 17" + (jdk.archive() == null ? "." : " tarball.");
   }
 
   private static boolean isTested(Version zookeeper, int java) {

@@ -103,6 +103,7 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
     return Stream.of(
             Stream.ofNullable(health.crash()).flatMap(crash -> crashed(host, unit, crash)),
             notAsInstalled(host, unit, health),
+            Stream.ofNullable(health.isJavaUpdated() ? restartDue(host, unit) : null),
             near(
                 host,
                 unit,
@@ -117,6 +118,15 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
                 "Raise vm.max_map_count, or keep fewer log segments."))
         .flatMap(each -> each)
         .toList();
+  }
+
+  private static Finding restartDue(Host host, String unit) {
+    return Finding.warning(
+        host.name(),
+        "restart-due",
+        "a restart of " + unit + " is due: Java's package was updated",
+        "the process lacks the update, and may fail when it loads one of the new files",
+        "Run 'groundwork install', which restarts one member at a time.");
   }
 
   private static Stream<Finding> notAsInstalled(Host host, String unit, ProcessHealth health) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.plan;
 
 import io.groundwork.agent.resource.Archive;
+import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
@@ -120,7 +121,9 @@ public record ClusterPlan(
             item ->
                 item.resource() instanceof Archive
                     ? deleted.isEmpty() || !item.drift().has("tree")
-                    : item.resource() instanceof ProgramFile || item.resource() instanceof Link);
+                    : item.resource() instanceof ProgramFile
+                        || item.resource() instanceof Link
+                        || item.resource() instanceof JavaLink);
   }
 
   public Stream<Item> items() {

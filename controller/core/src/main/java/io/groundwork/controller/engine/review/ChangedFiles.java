@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.agent.resource.KafkaStorage;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
@@ -66,13 +67,17 @@ public final class ChangedFiles {
     if (item.resource() instanceof Service service) {
       // A changed file is reported by itself, so the service is not reported again.
       boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
-      return item.observation().error() != null || (item.drift().needsRestart() && !told);
+      // An update of the system is no edit, and is the usual reason for a restart or a reboot.
+      boolean isUpdate = item.drift().differences().contains(Service.JAVA_UPDATED);
+      return item.observation().error() != null
+          || (item.drift().needsRestart() && !told && !isUpdate);
     }
     Phase phase = item.hostPhase().phase();
     boolean read =
         phase.waitsForRestart()
             || phase.rollingRestartPolicy() != null
             || item.resource() instanceof Archive
+            || item.resource() instanceof JavaLink
             || item.resource() instanceof ProgramFile;
     return read && item.hasDrift();
   }

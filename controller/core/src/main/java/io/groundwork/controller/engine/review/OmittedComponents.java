@@ -2,6 +2,7 @@ package io.groundwork.controller.engine.review;
 
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
@@ -130,7 +131,9 @@ final class OmittedComponents {
     Set<String> components = new TreeSet<>();
     for (Item item : items) {
       boolean isProgram =
-          item.resource() instanceof Archive || item.resource() instanceof ProgramFile;
+          item.resource() instanceof Archive
+              || item.resource() instanceof ProgramFile
+              || item.resource() instanceof JavaLink;
       if (isProgram && item.drift().has("present")) {
         components.add(item.component());
       }

@@ -100,7 +100,7 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
     }
     return renewals.isEmpty() || checksAuthorities(java)
         ? null
-        : "Java " + java + " would accept what a user signs with its own key";
+        : "Java " + java + " may accept what a user signs with its own key";
   }
 
   /** Checks whether Java refuses signatures of a trusted certificate that is no authority. */

@@ -152,7 +152,7 @@ final class ZooKeeperPhases {
                     member.settings().properties(), member.settings().jvmOptions())),
             preparation(member),
             120);
-    return unit.marked(List.of(jdk.archive().digest(), tarball(member).archive().digest()));
+    return unit.marked(List.of(jdk.identity(), tarball(member).archive().digest()));
   }
 
   private List<String> preparation(Member member) {

@@ -51,7 +51,7 @@ public record PluginSet(
         .plugins()
         .forEach((name, plugin) -> byName.put(name, planContext.archive(plugin.archive())));
     List<String> digests = new ArrayList<>();
-    digests.add(HostJdk.of(planContext, worker.host()).archive().digest());
+    digests.add(HostJdk.of(planContext, worker.host()).identity());
     digests.add(planContext.archive(worker.release().archive().location()).digest());
     byName.values().forEach(file -> digests.add(file.digest()));
     String discovery = worker.settings().properties().get(Worker.DISCOVERY);
@@ -169,7 +169,7 @@ public record PluginSet(
     return new Refusal(
         "plug-in " + name + " needs Java " + needed,
         "the workers have Java " + jdk.version(),
-        "Set %s.archive to a release for Java %d, or jdk.archive to a JDK %d."
-            .formatted(PluginSet.setting(name), jdk.feature(), needed));
+        "Set %s.archive to a release for Java %d, or %s to a JDK %d."
+            .formatted(PluginSet.setting(name), jdk.feature(), jdk.setting(), needed));
   }
 }

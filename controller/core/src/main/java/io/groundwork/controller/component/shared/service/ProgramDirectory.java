@@ -3,6 +3,7 @@ package io.groundwork.controller.component.shared.service;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.former.FormerProcess;
+import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.Host;
@@ -44,7 +45,8 @@ public final class ProgramDirectory {
     return !there.isDirectory()
         || there.uid() != 0
         || (!there.entries().contains("current")
-            && !there.entries().stream().allMatch(name -> name.matches("[.0-9].*")))
+            && !there.entries().stream()
+                .allMatch(name -> name.matches("([.0-9]|" + JavaLink.PREFIX + ").*")))
         || facts.former().stream()
             .flatMap(member -> Stream.ofNullable(member.process()))
             .flatMap(ProgramDirectory::programs)

@@ -163,7 +163,7 @@ public record BrokerService(
         .preparation(process.preparation(planContext, broker.host(), broker.listeners()))
         .reading(broker.keptFiles())
         .stopSeconds(settings.combined() ? COMBINED_STOP_SECONDS : STOP_SECONDS)
-        .build(List.of(jdk.archive().digest(), archive.digest()));
+        .build(List.of(jdk.identity(), archive.digest()));
   }
 
   /** Returns the units that a broker needs, if they are on its host. */

@@ -196,6 +196,6 @@ public final class ControllerPhases {
                 JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
         .preparation(process.preparation(planContext, controller.host(), controller.listeners()))
         .reading(kept)
-        .build(List.of(jdk.archive().digest(), archive.digest()));
+        .build(List.of(jdk.identity(), archive.digest()));
   }
 }

@@ -1,0 +1,133 @@
+package io.groundwork.agent.resource;
+
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.files.ParentDirectories;
+import io.groundwork.agent.resource.files.ResourceErrors;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A link to the Java of an installed package, which stays valid when the package is updated. Red
+ * Hat's directories have the whole version in their names, so the link then leads to one of the
+ * package's own links, such as jre-17-openjdk. /usr/bin/java is no choice: other packages move it.
+ *
+ * @param directory absolute; holds the link
+ */
+public record JavaLink(String directory, String packageName) implements Resource {
+  /** Begins the link's name, before that of the package. */
+  public static final String PREFIX = "package-";
+
+  private static final String JVMS = "/usr/lib/jvm";
+  private static final Pattern HOME = Pattern.compile("(?m)^" + JVMS + "/([^/\\n]+)/");
+
+  public String path() {
+    return directory + "/" + PREFIX + packageName;
+  }
+
+  @Override
+  public String id() {
+    return "link " + path();
+  }
+
+  @Override
+  public List<Resource> revert(RevertContext context) {
+    return List.of(new Reverted(path()), RevertContext.parent(path()));
+  }
+
+  @Override
+  public Drift observe(NodeView node) throws IOException {
+    PathStatus seen = node.stat(path());
+    if (seen != null && !seen.isLink()) {
+      throw new IOException(ResourceErrors.describeConflict(node, path(), seen, "a link"));
+    }
+    return seen != null && hasJava(node, node.readLink(path()))
+        ? Drift.NONE
+        : Drift.described("present", "", "link to the Java of %s", packageName);
+  }
+
+  @Override
+  public void apply(Node node, Drift drift) throws IOException {
+    String target = lastingPath(node, home(node));
+    ParentDirectories.make(node, path());
+    node.link(path(), target);
+  }
+
+  /** A package may only add to the directory of another, as openjdk-17-jdk does. */
+  private String home(Node node) throws IOException {
+    List<String> listing =
+        node.packages(List.of()).manager().equals("apt")
+            ? List.of("dpkg-query", "-L", packageName)
+            : List.of("rpm", "-ql", packageName);
+    CommandResult files = node.run(Duration.ofMinutes(1), listing);
+    files.orThrow(String.join(" ", listing) + " failed");
+    for (String name :
+        HOME.matcher(files.output()).results().map(each -> each.group(1)).distinct().toList()) {
+      // Java 8's runtime is in a subdirectory.
+      for (String home : List.of(JVMS + "/" + name + "/jre", JVMS + "/" + name)) {
+        if (hasJava(node, home)) {
+          return home;
+        }
+      }
+    }
+    throw new IOException(
+        "the package %s has no Java in %s; set jdk.package to the package that contains bin/java"
+            .formatted(packageName, JVMS));
+  }
+
+  private String lastingPath(NodeView node, String home) throws IOException {
+    if (!hasUpdateNumber(home)) {
+      return home;
+    }
+    List<String> links = new ArrayList<>();
+    for (String name : node.list(JVMS)) {
+      String link = JVMS + "/" + name;
+      if (name.matches("jre-[0-9].*")
+          && !hasUpdateNumber(name)
+          && node.realPath(link).equals(node.realPath(home))) {
+        links.add(link);
+      }
+    }
+    if (links.isEmpty()) {
+      throw new IOException(
+          "an update of %s would rename %s, and no link %s/jre-RELEASE leads there; reinstall the package, or set jdk.package to another"
+              .formatted(packageName, home, JVMS));
+    }
+    // The longest name has the vendor, too.
+    return links.stream().max(Comparator.comparingInt(String::length)).orElseThrow();
+  }
+
+  private static boolean hasUpdateNumber(String name) {
+    return name.replace("1.8.0", "8").matches(".*[0-9]\\.[0-9].*");
+  }
+
+  private static boolean hasJava(NodeView node, String home) throws IOException {
+    return node.stat(home + "/bin/java") != null;
+  }
+
+  /** Removes the link, wherever it leads. */
+  public record Reverted(String path) implements Resource {
+    @Override
+    public String id() {
+      return "no link " + path;
+    }
+
+    @Override
+    public Drift observe(NodeView node) throws IOException {
+      PathStatus seen = node.stat(path);
+      return seen != null && seen.isLink() ? Drift.described("present", "link", "") : Drift.NONE;
+    }
+
+    @Override
+    public void apply(Node node, Drift drift) throws IOException {
+      node.delete(path);
+    }
+  }
+}
