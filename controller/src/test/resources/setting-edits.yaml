@@ -36,6 +36,8 @@ clusters:
         components/baseline/disks: [{device: /dev/vdb, mount: /data, fs: xfs}]
         components/baseline/repositories: [{name: own, url: "file:///repo", key: "file:///key", suites: [stable], components: [main]}]
         components/baseline/proxy: http://proxy:3128
+        components/baseline/packages: [tcpdump]
+        components/baseline/modules: [nf_conntrack]
         hosts/node1/baseline/canonical_name: node1.example.com
       - components/baseline/time_servers: [ntp2]
       - components/jdk/download: hosts

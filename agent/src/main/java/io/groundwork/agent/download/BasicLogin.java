@@ -1,6 +1,7 @@
 package io.groundwork.agent.download;
 
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -18,8 +19,16 @@ public record BasicLogin(String user, String password) {
     return URLDecoder.decode(literal.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
+  /** Returns USER:PASSWORD with all special characters escaped. */
+  String inUrl() {
+    return (URLEncoder.encode(user, StandardCharsets.UTF_8)
+            + ":"
+            + URLEncoder.encode(password, StandardCharsets.UTF_8))
+        .replace("+", "%20");
+  }
+
   /** Returns the value of the header Authorization. */
-  String header() {
+  public String header() {
     byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     return "Basic " + Base64.getEncoder().encodeToString(both);
   }

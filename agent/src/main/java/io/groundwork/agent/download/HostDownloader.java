@@ -178,7 +178,8 @@ public final class HostDownloader implements AutoCloseable {
   }
 
   private HttpRequests requests(@Nullable HttpProxy proxy) {
-    return new HttpRequests(url -> Optional.ofNullable(proxy), authorities);
+    return new HttpRequests(
+        url -> Optional.ofNullable(proxy).filter(p -> p.serves(url)), authorities);
   }
 
   private <T> T runFastSiteFirst(

@@ -2,11 +2,14 @@ package io.groundwork.agent.download;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.URL;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param setting the variable or setting that names it
  */
 public record HttpProxy(
-    String setting, Proxy.Type type, String host, int port, @Nullable BasicLogin login) {
+    String setting,
+    Proxy.Type type,
+    String host,
+    int port,
+    @Nullable BasicLogin login,
+    List<String> exceptions) {
   // More lenient than URI, as other tools are: underscores in names, unescaped passwords.
   private static final Pattern PROXY =
       Pattern.compile(
@@ -51,7 +59,30 @@ public record HttpProxy(
               + "); use one with http://");
     }
     return new HttpProxy(
-        setting, socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, parts.group("host"), port, login);
+        setting,
+        socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP,
+        parts.group("host"),
+        port,
+        login,
+        List.of());
+  }
+
+  /**
+   * Returns the proxy with further names, domains, addresses or networks that it does not serve.
+   */
+  public HttpProxy except(Stream<String> further) {
+    List<String> all = Stream.concat(exceptions.stream(), further).distinct().sorted().toList();
+    return new HttpProxy(setting, type, host, port, login, all);
+  }
+
+  public boolean serves(URL url) {
+    return !new NoProxy(exceptions).covers(url);
+  }
+
+  /** Returns the environment with which other programs use an HTTP proxy. It has the password. */
+  public Map<String, String> variables() {
+    String url = "http://" + (login == null ? "" : login.inUrl() + "@") + host + ":" + port;
+    return Map.of("http_proxy", url, "https_proxy", url, "no_proxy", String.join(",", exceptions));
   }
 
   Proxy proxy() {

@@ -64,7 +64,7 @@ public final class HttpRequests {
   }
 
   /** Thrown if a request through a proxy fails for a reason that may pass. */
-  static final class ProxyFailure extends IOException {
+  public static final class ProxyFailure extends IOException {
     private static final long serialVersionUID = 1L;
 
     ProxyFailure(HttpProxy proxy, IOException cause) {
@@ -72,21 +72,30 @@ public final class HttpRequests {
     }
   }
 
-  /**
-   * Sends a request and returns the response. Follows redirects itself, because each target may
-   * need another proxy, but never from https to http. Only the server of the URL gets its login.
-   */
   HttpURLConnection get(ArchiveUrl source, Map<String, String> headers) throws IOException {
     URL first = URI.create(source.url()).toURL();
+    BasicLogin login = source.login();
+    HttpURLConnection http = request("GET", first, headers, login == null ? null : login.header());
+    if (http.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+      http.disconnect();
+      String last = server(http.getURL());
+      throw new Refused(
+          last + " responded with 401: " + whyUnauthorized(login, last.equals(server(first))));
+    }
+    return http;
+  }
+
+  /**
+   * Sends a request and returns the response. Follows redirects itself, because each target may
+   * need another proxy, but never from https to http. Only the first server gets the authorization.
+   */
+  public HttpURLConnection request(
+      String method, URL first, Map<String, String> headers, @Nullable String authorization)
+      throws IOException {
     URL url = first;
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      BasicLogin login = server(url).equals(server(first)) ? source.login() : null;
-      HttpURLConnection http = send(url, headers, login);
-      if (http.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
-        http.disconnect();
-        throw new Refused(
-            server(url) + " responded with 401: " + whyUnauthorized(source, login, redirects));
-      }
+      HttpURLConnection http =
+          send(method, url, headers, server(url).equals(server(first)) ? authorization : null);
       String location = http.getHeaderField("Location");
       if (location == null || !REDIRECTS.contains(http.getResponseCode())) {
         return http;
@@ -107,23 +116,24 @@ public final class HttpRequests {
     return url.getProtocol() + "://" + url.getHost().toLowerCase(Locale.ROOT) + ":" + port;
   }
 
-  private static String whyUnauthorized(
-      ArchiveUrl source, @Nullable BasicLogin sent, int redirects) {
-    if (sent != null) {
+  private static String whyUnauthorized(@Nullable BasicLogin login, boolean isFirstServer) {
+    if (login != null && isFirstServer) {
       return "it rejects the user and password";
     }
-    return source.login() != null && redirects > 0
+    return login != null
         ? "it requires a login, and that of the URL is not sent to another server after a redirect"
         : "it requires a login; write it as https://USER:PASSWORD@HOST/PATH";
   }
 
-  private HttpURLConnection send(URL url, Map<String, String> headers, @Nullable BasicLogin login)
+  private HttpURLConnection send(
+      String method, URL url, Map<String, String> headers, @Nullable String authorization)
       throws IOException {
     Optional<HttpProxy> proxy = proxies.of(url);
     HttpURLConnection http = open(url, proxy);
     headers.forEach(http::setRequestProperty);
-    if (login != null) {
-      http.setRequestProperty("Authorization", login.header());
+    http.setRequestMethod(method);
+    if (authorization != null) {
+      http.setRequestProperty("Authorization", authorization);
     }
     if (proxy.isEmpty()) {
       http.getResponseCode();

@@ -31,9 +31,10 @@ import javax.net.ssl.X509TrustManager;
  *
  * @param bundles the system's files. As in OpenSSL, a file that cannot be read is skipped
  * @param withJava whether Java's own count. On a host they do not: its runtime is from elsewhere
+ * @param further certificates as PEM
  */
 public record SystemAuthorities(
-    Map<String, String> environment, List<Path> bundles, boolean withJava) {
+    Map<String, String> environment, List<Path> bundles, boolean withJava, String further) {
   /** Of Debian, Red Hat, SUSE, and Alpine and macOS. */
   public static final List<Path> BUNDLES =
       List.of(
@@ -45,13 +46,18 @@ public record SystemAuthorities(
   private static final Pattern PEM =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
+  public SystemAuthorities(Map<String, String> environment, List<Path> bundles, boolean withJava) {
+    this(environment, bundles, withJava, "");
+  }
+
   /** Returns a factory for connections that trust these authorities. */
   SSLSocketFactory socketFactory() throws IOException {
     try {
       Set<Certificate> authorities = new LinkedHashSet<>(withJava ? ofJava() : List.of());
       for (Path file : files()) {
-        authorities.addAll(read(file));
+        authorities.addAll(parse(Files.readString(file, StandardCharsets.ISO_8859_1)));
       }
+      authorities.addAll(parse(further));
       if (authorities.isEmpty()) {
         throw new HttpRequests.Refused(
             "no CA certificates are installed; install the package ca-certificates");
@@ -109,10 +115,10 @@ public record SystemAuthorities(
     return readable;
   }
 
-  private static List<Certificate> read(Path file) throws IOException, CertificateException {
+  public static List<Certificate> parse(String text) throws CertificateException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<Certificate> certificates = new ArrayList<>();
-    Matcher block = PEM.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    Matcher block = PEM.matcher(text);
     while (block.find()) {
       byte[] pem = block.group().getBytes(StandardCharsets.ISO_8859_1);
       try {

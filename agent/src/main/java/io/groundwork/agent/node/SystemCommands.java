@@ -20,6 +20,17 @@ public final class SystemCommands implements CommandRunner {
   private static final List<String> PLACES =
       List.of("/usr/bin", "/usr/sbin", "/bin", "/sbin", "/usr/local/bin", "/usr/local/sbin");
 
+  private static volatile Map<String, String> proxyVariables = Map.of();
+
+  /** Sets them for package managers only: kubeadm would copy them into the control plane's pods. */
+  public static void useProxy(Map<String, String> variables) {
+    proxyVariables = variables;
+  }
+
+  static boolean isPackageManager(List<String> argv) {
+    return String.join(" ", argv).matches("(env (\\w+=\\S* )*)?(\\S*apt-(get|helper)|dnf|yum) .*");
+  }
+
   @Override
   public CommandResult run(Duration limit, List<String> argv) throws IOException {
     Process process = start(argv);
@@ -59,6 +70,9 @@ public final class SystemCommands implements CommandRunner {
     environment.clear();
     environment.put("PATH", path());
     environment.put("LC_ALL", "C");
+    if (isPackageManager(argv)) {
+      environment.putAll(proxyVariables);
+    }
     builder.redirectErrorStream(true);
     builder.redirectInput(new File("/dev/null"));
     return builder.start();

@@ -1,7 +1,10 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.download.BasicLogin;
+import io.groundwork.agent.download.HttpProxy;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Asks whether a node can get something from outside, without getting it. */
 public sealed interface SourceQuery<A extends Answer> extends NodeQuery<A>, NodeQuery.ReadOnly<A> {
@@ -30,9 +33,23 @@ public sealed interface SourceQuery<A extends Answer> extends NodeQuery<A>, Node
    *
    * @param images complete names, with a registry, and with a tag or a digest
    */
-  record ImageSearch(List<String> images, int timeoutMillis) implements SourceQuery<Answer.Text> {
+  record ImageSearch(List<String> images, @Nullable HttpProxy proxy, int timeoutMillis)
+      implements SourceQuery<Answer.Text> {
     public ImageSearch {
       images = List.copyOf(images);
+    }
+  }
+
+  /** Logs in to a registry. Fails permanently if its certificate or the login is wrong. */
+  record RegistryLogin(RegistryServer server, @Nullable HttpProxy proxy, int timeoutMillis)
+      implements SourceQuery<Answer.Text> {}
+
+  /** A registry or a mirror: the root of its API, further CAs as PEM, and its own login. */
+  record RegistryServer(String api, String authorities, @Nullable BasicLogin login) {
+    /** Returns where containerd looks for a registry that has no settings. */
+    public static String defaultApi(String name) {
+      String scheme = name.matches("(localhost|127\\.[0-9.]+)(:\\d+)?") ? "http://" : "https://";
+      return scheme + (name.equals("docker.io") ? "registry-1.docker.io" : name) + "/v2";
     }
   }
 }

@@ -145,7 +145,7 @@ public record HelmRelease(
   private void helm(Node node, List<String> command) throws IOException {
     if (!hasHelm(node)) {
       throw new IOException(
-          "helm is not installed on this machine; everything else is ready: put helm into /usr/local/bin (kubeadm.archives does so before a machine joins), or "
+          "helm is not installed on this machine; everything else is ready: add helm to kubeadm.archives, or "
               + (chart.isEmpty()
                   ? "run this where helm is"
                   : "copy " + values + " to a machine with helm, run this there")

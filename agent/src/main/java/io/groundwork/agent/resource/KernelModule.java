@@ -99,7 +99,13 @@ public record KernelModule(String name, boolean wasAbsent) implements Resource {
       return node.stat("/proc/sys/net/bridge") != null;
     }
     String kinds = node.text("/proc/filesystems", MOST);
-    return kinds.lines().anyMatch(l -> l.substring(l.lastIndexOf('\t') + 1).strip().equals(name));
+    return kinds.lines().anyMatch(l -> l.substring(l.lastIndexOf('\t') + 1).strip().equals(name))
+        || isBuiltIn(node);
+  }
+
+  private boolean isBuiltIn(NodeView node) throws IOException {
+    String list = "/lib/modules/" + node.sysctl("kernel.osrelease") + "/modules.builtin";
+    return node.textIfFile(list, 1 << 20).replace('-', '_').contains("/" + name + ".ko");
   }
 
   /**

@@ -264,6 +264,6 @@ public record Repository(
         + url
         + " cannot be used"
         + why
-        + "; check that this node can reach it, and that its key is the one in the inventory";
+        + "; check that this node can reach it (a proxy belongs into baseline.internet), and that its key is the one in the inventory";
   }
 }

@@ -220,7 +220,8 @@ final class Rpm implements PackageTool {
 
   private static void check(CommandResult commandResult, String what) throws IOException {
     if (!commandResult.ok()) {
-      throw new IOException(what + " failed: " + RpmOutput.brief(commandResult.output()));
+      String output = commandResult.output();
+      throw new IOException(what + " failed: " + RpmOutput.brief(output) + AptKeys.advice(output));
     }
   }
 

@@ -4,6 +4,7 @@ import io.groundwork.agent.download.HostDownloader;
 import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.node.DaemonThreads;
+import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.handler.QueryHandler;
 import io.groundwork.agent.server.RequestHandler.ReplySink;
@@ -108,6 +109,8 @@ public final class Server {
       runHistory.setResult(endRun.result());
     } else if (request instanceof Request.EnableClientLog) {
       queryHandler.clientLog().sendTo(line -> writer.send(0, new Reply.ClientLog(line)));
+    } else if (request instanceof Request.UseProxy use) {
+      SystemCommands.useProxy(use.proxy().variables());
     } else if (request instanceof Request.StartProbe) {
       readExecutor.execute(queryHandler::startProbe);
     } else {

@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition.ConditionRequest;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.download.HostDownload;
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.NodeQuery;
@@ -60,6 +61,9 @@ public sealed interface Request {
 
   /** Asks for {@link Reply.ClientLog} from the probes that start afterwards. Not answered. */
   record EnableClientLog() implements Request {}
+
+  /** Names the proxy for the package managers. Not answered. */
+  record UseProxy(HttpProxy proxy) implements Request {}
 
   /** Stops applying resources after the current one. Not answered. */
   record StopApplying() implements Request {}

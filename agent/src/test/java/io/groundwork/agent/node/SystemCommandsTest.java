@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SystemCommandsTest {
   private final SystemCommands commands = new SystemCommands();
@@ -50,5 +52,18 @@ class SystemCommandsTest {
     CommandResult commandResult =
         commands.run(Duration.ofSeconds(20), List.of("head", "-c", "3000000", "/dev/zero"));
     assertThat(commandResult.output()).hasSize(1 << 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "env A=b apt-get update, true",
+    "/usr/lib/apt/apt-helper download-file, true",
+    "env TMPDIR=/t yum list, true",
+    "dnf list, true",
+    "kubeadm init, false",
+    "kubectl get dnf x, false"
+  })
+  void onlyPackageManagersGetTheProxy(String command, boolean isProxied) {
+    assertThat(SystemCommands.isPackageManager(List.of(command.split(" ")))).isEqualTo(isProxied);
   }
 }

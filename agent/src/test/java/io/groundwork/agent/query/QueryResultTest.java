@@ -35,7 +35,8 @@ class QueryResultTest {
   void onlyTheDeclaredTypeIsAnAnswer() {
     assertThat(QueryResult.of(CLOCK, new Answer.Numeric(7)).answer().value()).isEqualTo(7);
     assertThat(QueryResult.of(CLOCK, new Answer.Text("7")).why()).startsWith("unexpected answer");
-    assertThat(new SourceQuery.ImageSearch(List.of(), 1).answerType()).isEqualTo(Answer.Text.class);
+    assertThat(new SourceQuery.ImageSearch(List.of(), null, 1).answerType())
+        .isEqualTo(Answer.Text.class);
   }
 
   /** {@link NodeQuery#answerType} reads the first interface. */

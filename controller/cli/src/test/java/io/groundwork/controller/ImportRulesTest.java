@@ -127,7 +127,7 @@ class ImportRulesTest {
   @ParameterizedTest
   @CsvSource({
     // They write the copies, delete them, or look only for their folder.
-    "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan Keepalived NfsVersions BootstrapScripts RetiringControllers",
+    "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan Keepalived RuntimeAccess NfsVersions BootstrapScripts RetiringControllers",
     // They request the copies, read the keys and the stage of TLS, or ask again during a run.
     "ServiceStartRecord.(path|copyPath|request), GatherFacts StartedProperties EncryptedServices HostIdentity StartedKeys ZooKeeperListeners HandBackValues ListenersTrusted",
     "Kubernetes(Member|Certificates).STARTED|UpgradeRecord.(PATH|parse), ClusterUpgrade",

@@ -1,24 +1,25 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.download.HttpProxy;
+import io.groundwork.agent.download.HttpRequests;
+import io.groundwork.agent.download.SystemAuthorities;
+import io.groundwork.agent.query.SourceQuery.RegistryServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks a registry for an image's manifest without a login, as the OCI distribution specification
- * defines it.
- *
- * @param millis timeout of each request
- */
-record ImageRegistry(int millis) {
+/** Asks a registry, as the OCI distribution specification defines it. */
+record ImageRegistry(RegistryServer server, @Nullable HttpProxy proxy) {
   private static final Pattern IMAGE = Pattern.compile("([^/]+)/([^:@]+)[:@](.+)");
   private static final Pattern TOKEN =
       Pattern.compile("\"(?:access_)?token\"\\s*:\\s*\"([^\"]+)\"");
@@ -39,38 +40,48 @@ record ImageRegistry(int millis) {
     if (!parts.matches()) {
       throw new IOException(image + " is not the name of an image");
     }
-    String host = host(image).equals("docker.io") ? "registry-1.docker.io" : host(image);
-    // containerd does not encrypt its connections to this machine either.
-    String scheme = host.matches("(localhost|127\\.[0-9.]+)(:\\d+)?") ? "http" : "https";
-    URL manifest =
-        url(scheme + "://" + host + "/v2/" + parts.group(2) + "/manifests/" + parts.group(3));
-    HttpURLConnection response = request("HEAD", manifest, null);
-    String challenge = response.getHeaderField("WWW-Authenticate");
-    String token = challenge == null ? null : token(challenge, parts.group(2));
-    return (token == null ? response : request("HEAD", manifest, token)).getResponseCode();
+    URL manifest = url(server.api() + "/" + parts.group(2) + "/manifests/" + parts.group(3));
+    return authorizedStatus("HEAD", manifest, "repository:" + parts.group(2) + ":pull");
   }
 
-  /** Returns the token that public registries give to everybody; null if there is none. */
-  private @Nullable String token(String challenge, String repository) throws IOException {
-    String realm = parameter(challenge, "realm");
-    if (!challenge.startsWith("Bearer ") || !realm.matches("https?://.+")) {
-      return null;
+  /** Returns the HTTP status of a login: 200 if the registry accepts it, or needs none. */
+  int loginStatus() throws IOException {
+    return authorizedStatus("GET", url(server.api().replaceFirst("/v2(/.*)?$", "/v2/")), "");
+  }
+
+  private int authorizedStatus(String method, URL url, String scope) throws IOException {
+    HttpURLConnection response = request(method, url, null);
+    String challenge = response.getHeaderField("WWW-Authenticate");
+    if (challenge == null) {
+      return response.getResponseCode();
     }
+    boolean isOwn = response.getURL().getAuthority().equals(url.getAuthority());
+    String login = server.login() == null || !isOwn ? null : server.login().header();
+    String proof = challenge.startsWith("Bearer ") ? token(challenge, scope, login) : login;
+    return (proof == null ? response : request(method, response.getURL(), proof)).getResponseCode();
+  }
+
+  /** Returns the token of the service that the registry names; null if it issues none. */
+  private @Nullable String token(String challenge, String defaultScope, @Nullable String login)
+      throws IOException {
+    String realm = parameter(challenge, "realm");
+    if (login != null && server.api().startsWith("https:") && realm.startsWith("http:")) {
+      throw new SSLException("the registry wants the login without TLS, at " + realm);
+    }
+    String scope = challenge.contains("scope=") ? parameter(challenge, "scope") : defaultScope;
     String query =
         "service="
             + URLEncoder.encode(parameter(challenge, "service"), StandardCharsets.UTF_8)
-            + "&scope=repository:"
-            + repository
-            + ":pull";
+            + (defaultScope.isEmpty() ? "" : "&scope=" + scope);
     HttpURLConnection response =
-        request("GET", url(realm + (realm.contains("?") ? "&" : "?") + query), null);
+        request("GET", url(realm + (realm.contains("?") ? "&" : "?") + query), login);
     if (response.getResponseCode() != HttpURLConnection.HTTP_OK) {
       return null;
     }
     try (InputStream in = response.getInputStream()) {
       Matcher found =
           TOKEN.matcher(new String(in.readNBytes(LONGEST_TOKEN), StandardCharsets.UTF_8));
-      return found.find() ? found.group(1) : null;
+      return found.find() ? "Bearer " + found.group(1) : null;
     }
   }
 
@@ -87,17 +98,12 @@ record ImageRegistry(int millis) {
     }
   }
 
-  private HttpURLConnection request(String method, URL url, @Nullable String token)
+  private HttpURLConnection request(String method, URL url, @Nullable String authorization)
       throws IOException {
-    HttpURLConnection http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
-    http.setRequestMethod(method);
-    http.setConnectTimeout(millis);
-    http.setReadTimeout(millis);
-    http.setRequestProperty("Accept", method.equals("HEAD") ? MANIFESTS : "application/json");
-    if (token != null) {
-      http.setRequestProperty("Authorization", "Bearer " + token);
-    }
-    http.getResponseCode();
-    return http;
+    var trusted =
+        new SystemAuthorities(Map.of(), SystemAuthorities.BUNDLES, true, server.authorities());
+    String type = method.equals("HEAD") ? MANIFESTS : "application/json";
+    return new HttpRequests(to -> Optional.ofNullable(proxy).filter(p -> p.serves(to)), trusted)
+        .request(method, url, Map.of("Accept", type), authorization);
   }
 }

@@ -133,6 +133,7 @@ public final class QueryHandler implements AutoCloseable {
     on(
         SourceQuery.PackageTrial.class,
         q -> new TrialInstallation(ROOT, new SystemCommands()).answer(q));
+    on(SourceQuery.RegistryLogin.class, q -> new ImageSources(ROOT, new SystemCommands()).logIn(q));
     on(SourceQuery.ImageSearch.class, q -> new ImageSources(ROOT, new SystemCommands()).answer(q));
     on(DownloadQuery.class, q -> new DownloadQueries(downloader).answer(q));
     on(EtcdQuery.class, q -> new EtcdQueries(ROOT, new SystemCommands()).answer(q));

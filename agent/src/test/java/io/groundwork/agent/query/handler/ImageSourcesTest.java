@@ -62,7 +62,7 @@ class ImageSourcesTest {
                 argv.get(0).equals("ctr")
                     ? new CommandResult(0, registry + "/own:1\n")
                     : new SystemCommands().run(limit, argv))
-        .answer(new ImageSearch(List.of(registry + "/" + image), 10_000));
+        .answer(new ImageSearch(List.of(registry + "/" + image), null, 10_000));
   }
 
   @Test

@@ -2,24 +2,18 @@ package io.groundwork.controller.archive;
 
 import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.download.HttpRequests;
-import io.groundwork.inventory.value.AddressSyntax;
-import java.math.BigInteger;
+import io.groundwork.agent.download.NoProxy;
 import java.net.URL;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Chooses the proxy for a URL from https_proxy, http_proxy, all_proxy and no_proxy. Each may also
  * be written in capitals; lower case wins.
  */
 record ProxyVariables(Map<String, String> environment) implements HttpRequests.Proxies {
-  private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):(\\d+)");
-  private static final Pattern NETWORK = Pattern.compile("(.*)/(\\d{1,3})");
-
   /**
    * Returns the proxy for a URL; empty if there is none, or no_proxy excludes the URL.
    *
@@ -35,44 +29,8 @@ record ProxyVariables(Map<String, String> environment) implements HttpRequests.P
   }
 
   private boolean isExcluded(URL url) {
-    String host = plain(url.getHost());
-    int port = url.getPort() >= 0 ? url.getPort() : url.getDefaultPort();
-    for (String entry : nameInUse("no_proxy").map(this::value).orElse("").split("[,\\s]+", -1)) {
-      Matcher withPort = WITH_PORT.matcher(entry);
-      boolean matches =
-          withPort.matches()
-              ? withPort.group(2).equals(Integer.toString(port)) && covers(withPort.group(1), host)
-              : covers(entry, host);
-      if (matches) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Checks a host against {@code *}, a domain, an address or a network. */
-  private static boolean covers(String entry, String host) {
-    if (entry.equals("*")) {
-      return true;
-    }
-    byte[] address = AddressSyntax.bytes(host);
-    if (address == null) {
-      String domain = plain(entry).replaceFirst("^\\*?\\.", "");
-      return !domain.isEmpty() && (host.equals(domain) || host.endsWith("." + domain));
-    }
-    Matcher network = NETWORK.matcher(entry);
-    byte[] first = AddressSyntax.bytes(plain(network.matches() ? network.group(1) : entry));
-    if (first == null || first.length != address.length) {
-      return false;
-    }
-    int free =
-        network.matches() ? first.length * Byte.SIZE - Integer.parseInt(network.group(2)) : 0;
-    return new BigInteger(1, first).xor(new BigInteger(1, address)).bitLength() <= free;
-  }
-
-  /** Removes the brackets of an IPv6 address and the final dot of a name. */
-  private static String plain(String host) {
-    return host.toLowerCase(Locale.ROOT).replaceAll("^\\[|]$|\\.$", "");
+    String entries = nameInUse("no_proxy").map(this::value).orElse("");
+    return new NoProxy(List.of(entries.split("[,\\s]+", -1))).covers(url);
   }
 
   private HttpProxy parse(String variable) throws HttpRequests.Refused {

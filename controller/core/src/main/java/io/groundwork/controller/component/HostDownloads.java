@@ -23,7 +23,7 @@ public record HostDownloads(List<ArchiveSpec> archives, @Nullable HttpProxy prox
   /** Returns the downloads of a host of a valid inventory. */
   public static HostDownloads of(Inventory inventory, Collection<Component> components, Host host) {
     List<ArchiveSpec> archives = new ArrayList<>();
-    String proxy = null;
+    HttpProxy proxy = null;
     for (Component component : components) {
       if (host.has(component.schema().name())) {
         HostRequirements requirements = component.requirements(inventory, host);
@@ -31,8 +31,7 @@ public record HostDownloads(List<ArchiveSpec> archives, @Nullable HttpProxy prox
         proxy = proxy == null ? requirements.proxy() : proxy;
       }
     }
-    return new HostDownloads(
-        List.copyOf(archives), proxy == null ? null : HttpProxy.parse("baseline.proxy", proxy));
+    return new HostDownloads(List.copyOf(archives), proxy);
   }
 
   /**

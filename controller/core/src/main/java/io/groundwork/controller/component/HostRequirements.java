@@ -4,6 +4,7 @@ import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.data.DataHold;
 import io.groundwork.agent.data.FormerDirectories;
 import io.groundwork.agent.data.QuorumLogs;
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
@@ -15,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what a component needs of one of its hosts, as the inventory says. */
@@ -31,7 +33,7 @@ public final class HostRequirements {
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final List<String> options = new ArrayList<>();
   private final List<TakeoverTarget> takeovers = new ArrayList<>();
-  private @Nullable String proxy;
+  private Supplier<@Nullable HttpProxy> proxy = () -> null;
   private long heapBytes;
   private boolean needsProbe;
 
@@ -41,9 +43,9 @@ public final class HostRequirements {
     return this;
   }
 
-  /** Sets the proxy for the archives that the host downloads itself, as the inventory writes it. */
-  public HostRequirements proxy(@Nullable String url) {
-    proxy = url;
+  /** Sets the proxy for the archives that the host downloads itself. */
+  public HostRequirements proxy(Supplier<@Nullable HttpProxy> ofValidInventory) {
+    proxy = ofValidInventory;
     return this;
   }
 
@@ -147,8 +149,8 @@ public final class HostRequirements {
     return List.copyOf(archives);
   }
 
-  public @Nullable String proxy() {
-    return proxy;
+  public @Nullable HttpProxy proxy() {
+    return proxy.get();
   }
 
   public List<RequiredPort> ports() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DownloadCheck(String host, ArchiveUrl source, @Nullable HttpProxy proxy) {
   private static final String NEXT =
-      "Check the URL, the host's network and baseline.proxy. Or set download: here, so that your"
+      "Check the URL, the host's network and its proxy (baseline.internet, baseline.proxy). Or set download: here, so that your"
           + " machine sends the archive.";
 
   /**
@@ -34,8 +34,8 @@ public record DownloadCheck(String host, ArchiveUrl source, @Nullable HttpProxy 
 
   /** Reports that the host can download it. */
   public void pass(Findings findings) {
-    check(findings)
-        .pass("can download " + source.name() + (proxy == null ? "" : " through " + proxy));
+    String route = proxy == null || !proxy.exceptions().isEmpty() ? "" : " through " + proxy;
+    check(findings).pass("can download " + source.name() + route);
   }
 
   /** Reports that the host needs the archive, and cannot download it. */

@@ -6,6 +6,7 @@ import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.agent.condition.EndpointResult;
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
@@ -96,6 +97,14 @@ public final class AgentSession implements Session {
       connection.close();
       throw e;
     }
+  }
+
+  /** Lets the host's package manager use a proxy in this session, if there is one. */
+  public AgentSession withProxy(@Nullable HttpProxy proxy) {
+    if (proxy != null) {
+      connection.sendOneWay(new Request.UseProxy(proxy));
+    }
+    return this;
   }
 
   private static Reply.Hello requireOurs(String host, @Nullable Reply first, String digest) {

@@ -535,7 +535,12 @@
 - name: package-server-unknown
   pattern: 'Temporary failure resolving ''(?<server>[^'']+)'''
   means: the host cannot resolve ${server}, the server of its packages
-  next: Correct /etc/resolv.conf on the host, or set a repository that it can reach.
+  next: If the host needs a proxy, name it in baseline.internet. Otherwise correct /etc/resolv.conf there, or set a repository that it can reach.
+
+- name: package-server-unreachable
+  pattern: 'Failed to fetch \S+ +(?:Could not connect|Unable to connect|Cannot initiate|40[137] |Invalid response from proxy)|Curl error \((?:5|6|7|28|56)\)'
+  means: the server of the host's packages, or a proxy before it, does not answer or refuses
+  next: If the host needs a proxy, name it with its login and exceptions in baseline.internet. Otherwise set a repository that it can reach.
 
 - name: mount-no-device
   pattern: 'mount: (?<at>\S+): special device (?<device>\S+) does not exist'

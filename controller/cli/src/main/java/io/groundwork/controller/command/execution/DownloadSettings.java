@@ -26,7 +26,7 @@ final class DownloadSettings {
             .anyMatch(host -> host.settings(BASELINE, BaselineSettings.class).proxy() != null)) {
       problems.warning(
           "proxy has no effect, because no archive has download: hosts",
-          "your machine uses https_proxy, and package managers have settings of their own",
+          "your machine uses https_proxy, and baseline.internet also serves packages and images",
           "components",
           BASELINE,
           "proxy");

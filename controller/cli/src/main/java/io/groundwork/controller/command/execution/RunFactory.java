@@ -8,6 +8,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.HostDownloads;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.baseline.InternetAccess;
 import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.PlaybookReader;
 import io.groundwork.controller.engine.PlaybookReader.PlaybookException;
@@ -111,16 +112,17 @@ final class RunFactory {
     SessionFactory sessions =
         (host, channel, runtime, bringProbe) ->
             AgentSession.open(
-                host.name(),
-                channel,
-                runtime.agent().digest(),
-                new HostArchiveSource(
                     host.name(),
-                    () -> HostDownloads.of(inventory, components, host),
-                    archives,
-                    report),
-                bringProbe,
-                () -> runtime.probe().get().size());
+                    channel,
+                    runtime.agent().digest(),
+                    new HostArchiveSource(
+                        host.name(),
+                        () -> HostDownloads.of(inventory, components, host),
+                        archives,
+                        report),
+                    bringProbe,
+                    () -> runtime.probe().get().size())
+                .withProxy(InternetAccess.proxyOf(inventory, host));
     return new SshConnector(runtimes, sessions, report, tcpTimeout);
   }
 

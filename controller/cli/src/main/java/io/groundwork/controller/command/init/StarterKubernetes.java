@@ -55,7 +55,7 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
     String older = KubernetesMinorVersion.SUGGESTED_FOR_CGROUP_1;
     return hasCgroup1
         ? older + "   # past its end of life, but later series need control groups of version 2"
-        : KubernetesMinorVersion.SUGGESTED
+        : KubernetesMinorVersion.suggested()
             + "   # Groundwork is tested up to 1.34; a stock EL7 or EL8 needs "
             + older;
   }

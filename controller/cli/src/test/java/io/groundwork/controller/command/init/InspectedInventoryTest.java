@@ -11,6 +11,7 @@ import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.jdk.Temurin;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.ssh.SshInspector.ShellReport;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -273,7 +274,9 @@ class InspectedInventoryTest {
   @Test
   void oneMachineWithOldControlGroupsLimitsTheVersionOfKubernetes() throws IOException {
     machine(STOCK);
-    assertThat(text("kubeadm")).contains("version: 1.37.4").doesNotContain("helm");
+    assertThat(text("kubeadm"))
+        .contains("version: " + KubernetesMinorVersion.suggested())
+        .doesNotContain("helm");
     machine(STOCK + "; cgroup 1");
     assertThat(text("kubeadm")).contains("version: 1.34.13   # past its end of life");
   }

@@ -30,12 +30,13 @@ class VagrantRewriteTest {
       """;
 
   @ParameterizedTest
-  @CsvSource({"false, 1.34.13", "true, " + KubernetesMinorVersion.SUGGESTED})
-  void onlyANewClusterGetsTheLaterKubernetes(String isNew, String version, @TempDir Path folder)
+  @CsvSource({"false", "true"})
+  void onlyANewClusterGetsTheLaterKubernetes(String isNew, @TempDir Path folder)
       throws IOException {
     assumeTrue(
         Files.exists(Path.of("/usr/bin/ruby")) && Files.exists(Path.of("/usr/bin/vagrant")),
         "needs Debian's package vagrant");
+    String version = isNew.equals("true") ? KubernetesMinorVersion.suggested() : "1.34.13";
     String former = "  kubeadm:\n    version: 1.34.13   # the last series for a stock EL8\n";
     String later = StarterKubernetes.UNINSPECTED.block(new StarterArchives(folder), false);
 

@@ -2,7 +2,9 @@ package io.groundwork.controller.component.baseline;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.KernelModule;
 import io.groundwork.inventory.Host;
+import java.util.List;
 
 /** Names and helpers that the parts of the baseline component share. */
 public final class Baseline {
@@ -20,6 +22,14 @@ public final class Baseline {
 
   public static BaselineSettings settings(Host host) {
     return host.settings(NAME, BaselineSettings.class);
+  }
+
+  static List<KernelModule> modules(Host host, Facts facts) {
+    return settings(host).modules().stream()
+        .map(name -> name.replace('-', '_'))
+        .distinct()
+        .map(name -> new KernelModule(name, !facts.traits().modules().contains(name)))
+        .toList();
   }
 
   static boolean runsChrony(Host host) {

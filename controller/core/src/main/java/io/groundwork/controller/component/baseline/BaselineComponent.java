@@ -3,6 +3,7 @@ package io.groundwork.controller.component.baseline;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.PacketFilter;
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configures the machines as far as the inventory says so: firewall, SELinux, time, kernel
@@ -56,11 +58,18 @@ public final class BaselineComponent implements UsesLocalFiles {
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements()
-        .proxy(Baseline.settings(host).proxy())
+        .proxy(() -> archiveProxy(inventory, host))
         .ports(new TimeServers(inventory, host).ports())
         .request(requests(host))
         .waivers(waivers(host))
         .fixes(fixedChecks(host));
+  }
+
+  private static @Nullable HttpProxy archiveProxy(Inventory inventory, Host host) {
+    String url = Baseline.settings(host).proxy();
+    return url == null
+        ? InternetAccess.proxyOf(inventory, host)
+        : HttpProxy.parse("baseline.proxy", url);
   }
 
   private static List<FactRequest<?>> requests(Host host) {
@@ -97,6 +106,7 @@ public final class BaselineComponent implements UsesLocalFiles {
     if (settings.firewall() == BaselineSettings.Firewall.OPEN) {
       names.add(Baseline.FOREIGN_FIREWALL);
     }
+
     settings.repositories().forEach(r -> names.add(RepositoryValidation.unsigned(r.name())));
     return names;
   }

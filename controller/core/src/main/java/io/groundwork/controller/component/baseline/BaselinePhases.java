@@ -108,15 +108,16 @@ final class BaselinePhases {
     if (settings.disks().stream().anyMatch(disk -> disk.device() != null)) {
       wanted.add(Wanted.any(DataDisk.TOOLS));
     }
+    settings.packages().forEach(name -> wanted.add(Wanted.any(name)));
     if (!wanted.isEmpty()) {
-      work.add(new Packages(Baseline.NAME, wanted));
+      work.add(new Packages(Baseline.NAME, wanted.stream().distinct().toList()));
     }
     return work;
   }
 
   private List<Resource> kernel(Host host) {
     BaselineSettings settings = Baseline.settings(host);
-    List<Resource> work = new ArrayList<>();
+    List<Resource> work = new ArrayList<>(Baseline.modules(host, planContext.facts(host)));
     new TreeMap<>(settings.sysctl())
         .forEach(
             (key, value) -> {

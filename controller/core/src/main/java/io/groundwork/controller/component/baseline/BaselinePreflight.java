@@ -52,8 +52,11 @@ final class BaselinePreflight {
     if (Baseline.canSet(facts, path, is -> String.join(" ", is.split("\\s+")).equals(value))) {
       return;
     }
-    if (!host.accept().contains(Baseline.sysctl(key))
-        && SysctlModules.of(facts, key).filter(KernelModule::wasAbsent).isPresent()) {
+    boolean mayAppear =
+        SysctlModules.of(facts, key).filter(KernelModule::wasAbsent).isPresent()
+            || (!facts.exists(path)
+                && Baseline.modules(host, facts).stream().anyMatch(KernelModule::wasAbsent));
+    if (mayAppear && !host.accept().contains(Baseline.sysctl(key))) {
       return;
     }
     String seen = facts.smallText(path).orElse(null);
@@ -68,7 +71,7 @@ final class BaselinePreflight {
                 + value
                 + ", but a container cannot change settings of its machine",
         seen == null && facts.traits().container().isEmpty()
-            ? "Correct the name, or load its module with modprobe and list that in /etc/modules-load.d."
+            ? "Correct the name, or add its module to baseline.modules."
             : "Set it on the machine that runs this kernel.");
   }
 

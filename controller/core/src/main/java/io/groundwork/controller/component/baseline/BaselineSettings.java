@@ -91,6 +91,20 @@ public record BaselineSettings(
     @Setting(doc = "Proxy for archives with download: hosts, as http://[USER:PASSWORD@]HOST:PORT.")
         @OnChange(value = NO_RESTART, see = "docs/guides/downloads.md#proxy-and-cas")
         @Nullable String proxy,
+    @Setting(doc = "Proxy for the host's packages, keys, archives and images, with its exceptions.")
+        @OnChange(
+            value = DEPENDS,
+            note = "containerd restarts; pods go on.",
+            see = "docs/guides/proxy.md")
+        @Nullable InternetAccess internet,
+    @Setting(doc = "Further packages, by their names in the host's distribution.", value = "[]")
+        @OnChange(value = NO_RESTART, note = "Installed. A removed one stays.")
+        List<String> packages,
+    @Setting(doc = "Kernel modules to load now and at every boot.", value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Loaded. A removed one stays until you delete its file in /etc/modules-load.d.")
+        List<String> modules,
     @Setting(
             doc =
                 "First name of the host's own line in /etc/hosts, which hostname -f prints. Default: unchanged.")

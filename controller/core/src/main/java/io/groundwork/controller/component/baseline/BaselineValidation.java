@@ -34,6 +34,8 @@ final class BaselineValidation {
   private static final Pattern UUID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final Pattern LABEL = Pattern.compile("[ -~&&[^\"'\\\\]]+");
+  private static final Pattern PACKAGE = Pattern.compile("\\w[\\w.+-]*(?<!-)");
+  private static final Pattern MODULE = Pattern.compile("\\w[\\w-]*");
   private static final Pattern LIMIT = Pattern.compile("unlimited|infinity|-?[0-9]+");
 
   /** Items of limits.conf(5). */
@@ -98,6 +100,9 @@ final class BaselineValidation {
     settings.check(h -> limits(Baseline.settings(h).limits()), "limits");
     settings.check(h -> disks(Baseline.settings(h).disks()), "disks");
     settings.check(h -> proxy(Baseline.settings(h).proxy()), "proxy");
+    settings.checkItems(
+        h -> Baseline.settings(h).packages(), (h, n) -> name(n, PACKAGE), "packages");
+    settings.checkItems(h -> Baseline.settings(h).modules(), (h, n) -> name(n, MODULE), "modules");
     settings.check(h -> canonicalName(inventory, h), "canonical_name");
     repositories(inventory, problems);
   }
@@ -126,6 +131,14 @@ final class BaselineValidation {
         ? new Violation(
             name + " is also the name of another host", "set each host's own name in its block")
         : null;
+  }
+
+  private static @Nullable Violation name(String name, Pattern form) {
+    return form.matcher(name).matches()
+        ? null
+        : new Violation(
+            "'" + name + "' is not a valid name",
+            "expected one name, without a version or options");
   }
 
   private static @Nullable Violation proxy(@Nullable String url) {

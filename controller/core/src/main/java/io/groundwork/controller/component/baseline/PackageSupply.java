@@ -99,7 +99,8 @@ public record PackageSupply(
           "BaseOS",
           "AppStream");
     }
-    return "Repair the repositories that failed, or add a mirror to baseline.repositories: [{name: mirror, url: URL, key: FILE}].";
+    return "Repair the repositories that failed, or add a mirror to baseline.repositories: [{name: mirror, url: URL, key: FILE}]. "
+        + InternetAccess.advice(host);
   }
 
   private static String vault(String path, String key, String... parts) {

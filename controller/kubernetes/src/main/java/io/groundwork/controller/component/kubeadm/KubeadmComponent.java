@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,11 +94,16 @@ public final class KubeadmComponent
 
   @Override
   public List<Path> localFiles(Inventory inventory) {
-    return KubernetesCluster.of(inventory).stream()
-        .flatMap(cluster -> ControlPlaneServer.all(cluster.settings()).stream())
-        .flatMap(server -> server.given().files().stream())
-        .map(file -> ControlPlaneServer.localPath(inventory, file))
-        .toList();
+    Stream<Path> ofServers =
+        KubernetesCluster.of(inventory).stream()
+            .flatMap(cluster -> ControlPlaneServer.all(cluster.settings()).stream())
+            .flatMap(server -> server.given().files().stream())
+            .map(file -> ControlPlaneServer.localPath(inventory, file));
+    Stream<Path> authorities =
+        inventory.with(KubeNode.NAME).stream()
+            .flatMap(host -> KubeNode.settings(host).registries().values().stream())
+            .flatMap(registry -> registry.authorityFile(inventory).stream());
+    return Stream.concat(ofServers, authorities).distinct().toList();
   }
 
   @Override

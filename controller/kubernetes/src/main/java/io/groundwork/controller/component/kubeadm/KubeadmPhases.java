@@ -22,9 +22,11 @@ import io.groundwork.controller.component.kubeadm.machine.KubeadmPreflightGate;
 import io.groundwork.controller.component.kubeadm.machine.PackagePlan;
 import io.groundwork.controller.component.kubeadm.machine.PodFirewall;
 import io.groundwork.controller.component.kubeadm.machine.ProgramInstall;
+import io.groundwork.controller.component.kubeadm.machine.RuntimeAccess;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
+import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.TemplateModels;
 import io.groundwork.controller.component.kubernetes.UserManifests;
@@ -63,9 +65,12 @@ final class KubeadmPhases {
                 phase("Packages", false, List.of(), unlessMember(m -> new PackagePlan(m).all())),
                 // After the packages, which may bring modprobe and the modules.
                 phase("Prepare", false, List.of(), this::prepare),
-                phase("Unpack", true, List.of(), unlessMember(this::unpack)),
-                phase("Configure", false, List.of(), unlessMember(this::configure)),
+                phase("Unpack", true, List.of(), this::unpack),
+                phase("Configure", false, List.of(), this::configure),
                 phase("Start", false, gates(), unlessMember(this::start))));
+    if (!isComplete) {
+      phases.addAll(RuntimeAccess.onMembers(planContext));
+    }
     phases.addAll(ClusterPhases.of(planContext, isComplete));
     phases.addAll(UserManifests.upload(planContext));
     if (!isComplete) {
@@ -141,16 +146,24 @@ final class KubeadmPhases {
     return work;
   }
 
-  private List<Resource> unpack(KubeNode kubeNode) {
-    return kubeNode.settings().archivesOfNode().stream()
-        .map(a -> given(kubeNode, a).unpacked())
+  /** A member gets only the tools that no service runs. */
+  private List<ProgramArchive> archives(KubeNode node) {
+    return node.settings().archivesOfNode().stream()
+        .filter(a -> !stays(node) || a.name() == Name.HELM || a.name() == Name.CRICTL)
         .toList();
+  }
+
+  private List<Resource> unpack(KubeNode kubeNode) {
+    return archives(kubeNode).stream().map(a -> given(kubeNode, a).unpacked()).toList();
   }
 
   private List<Resource> configure(KubeNode kubeNode) {
     List<Resource> work = new ArrayList<>();
-    for (ProgramArchive each : kubeNode.settings().archivesOfNode()) {
+    for (ProgramArchive each : archives(kubeNode)) {
       work.add(given(kubeNode, each).links());
+    }
+    if (stays(kubeNode)) {
+      return work;
     }
     work.addAll(new KubeletFiles(kubeNode).all());
     work.addAll(new ContainerRuntimePlan(planContext, kubeNode).files(isReverted));

@@ -43,6 +43,7 @@ final class KubeadmValidation {
     settings.check(
         h -> repository(h, PackageSource.DOCKER, of(h).dockerRepository()), "docker_repository");
     settings.check(h -> skew(inventory, h), "version");
+    RegistryValidation.check(inventory, settings);
     ClusterValidation.check(inventory, problems);
   }
 
@@ -52,7 +53,7 @@ final class KubeadmValidation {
         "expected a version from "
             + KubernetesMinorVersion.OLDEST
             + " on, such as "
-            + KubernetesMinorVersion.SUGGESTED;
+            + KubernetesMinorVersion.suggested();
     if (line.isEmpty() || !version.text().matches("[0-9]+\\.[0-9]+(\\.[0-9]+)?")) {
       return new Violation("Kubernetes " + version + " does not exist, or is not supported", hint);
     }

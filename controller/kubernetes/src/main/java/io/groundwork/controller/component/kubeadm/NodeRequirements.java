@@ -24,6 +24,7 @@ import io.groundwork.controller.component.kubeadm.machine.DuplicateMachineIds;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
 import io.groundwork.controller.component.kubeadm.machine.KubernetesLeftovers;
 import io.groundwork.controller.component.kubeadm.machine.RequiredTools;
+import io.groundwork.controller.component.kubeadm.machine.RuntimeAccess;
 import io.groundwork.controller.component.kubeadm.machine.SingleRuntimeCheck;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -35,6 +36,7 @@ import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
+import io.groundwork.controller.component.kubeadm.node.Registries;
 import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
@@ -115,6 +117,8 @@ final class NodeRequirements {
     paths.addAll(
         List.of(
             KubeNode.BRIDGE,
+            ImageSupply.REGISTRIES,
+            RuntimeAccess.DROP_IN,
             KubeNode.PACKAGED_KUBEADM,
             DuplicateMachineIds.UUID,
             ClusterPreflight.BRIDGE_PLUGIN,
@@ -136,6 +140,7 @@ final class NodeRequirements {
       names.add(RepositoryValidation.unsigned(PackageSource.DOCKER));
     }
     names.add(ImageSupply.NAME);
+    host.accept().stream().filter(n -> n.startsWith(Registries.PLAIN_LOGIN)).forEach(names::add);
     host.accept().stream()
         .filter(name -> name.startsWith(EncryptionKeys.WAIVER))
         .forEach(names::add);

@@ -141,16 +141,13 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
 
   /** Only warns, because the operator may run helm on another machine. */
   private static void checkHelm(KubeNode node, Findings findings) {
-    boolean isComing =
-        !node.isMember() && node.settings().archive(ProgramArchive.Name.HELM).isPresent();
+    boolean isComing = node.settings().archive(ProgramArchive.Name.HELM).isPresent();
     if (!isComing && HelmRelease.PROGRAMS.stream().noneMatch(node::has)) {
       new HostCheck(findings, node.name(), "helm-available")
           .warning(
               "helm is not installed",
               "install stops when it has to install or change Pulsar's release",
-              node.isMember()
-                  ? "Put helm into /usr/local/bin there; kubeadm.archives does so only before a machine joins."
-                  : "Add {name: helm, archive: FILE or URL, sha256: DIGEST} to kubeadm.archives; see docs/guides/pulsar.md.");
+              "Add {name: helm, archive: FILE or URL, sha256: DIGEST} to kubeadm.archives; see docs/guides/pulsar.md.");
     }
   }
 

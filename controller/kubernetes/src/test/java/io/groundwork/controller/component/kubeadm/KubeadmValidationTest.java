@@ -2,7 +2,9 @@ package io.groundwork.controller.component.kubeadm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,5 +207,11 @@ class KubeadmValidationTest {
         .containsExactly(
             "hosts.w1.kubeadm.labels: 'a b: c' is not a valid label",
             "hosts.w1.kubeadm.taints: 'dedicated=kafka' is not a valid taint");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-12, 1.37.4", "2027-06, 1.37.4", "2027-07, 1.38.4", "2028-07, 1.41.4"})
+  void theReleaseForNewClustersFollowsTheCalendar(YearMonth now, String release) {
+    assertThat(KubernetesMinorVersion.suggested(now)).isEqualTo(release);
   }
 }

@@ -138,13 +138,10 @@ class PulsarComponentTest {
   }
 
   @Test
-  void aMemberNeedsHelmItselfBecauseItGetsNoArchive() {
+  void aMemberGetsHelmFromItsArchive() {
     cluster.facts("cp1").file(KubeNode.MEMBER, "kind: Config\n");
-    assertThat(cluster.preflight("pulsar"))
-        .singleElement()
-        .asString()
-        .contains("Put helm into /usr/local/bin");
-    cluster.facts("cp1").file("/usr/local/bin/helm", "");
     assertThat(cluster.preflight("pulsar")).isEmpty();
+    assertThat(cluster.resources("kubeadm", "cp1"))
+        .anyMatch(each -> each.id().startsWith("links /usr/local/bin to /opt/helm/"));
   }
 }

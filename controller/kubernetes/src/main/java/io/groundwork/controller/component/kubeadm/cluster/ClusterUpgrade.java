@@ -18,6 +18,7 @@ import io.groundwork.controller.component.Stage.Task;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kubeadm.machine.PackagePlan;
 import io.groundwork.controller.component.kubeadm.machine.ProgramInstall;
+import io.groundwork.controller.component.kubeadm.machine.RuntimeAccess;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
@@ -82,6 +83,7 @@ public final class ClusterUpgrade {
       return Optional.empty();
     }
     List<Task> tasks = new ArrayList<>(List.of(fetch()));
+    RuntimeAccess.onMembers(planContext).forEach(phase -> tasks.add(new Task(List.of(), phase)));
     if (needsSnapshot()) {
       tasks.add(snapshot());
     }

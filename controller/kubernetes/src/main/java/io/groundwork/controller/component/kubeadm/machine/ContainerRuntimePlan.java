@@ -16,8 +16,10 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive.Name;
 import io.groundwork.controller.component.kubeadm.node.TemplateModels;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Configures the container runtime and its service. */
 public final class ContainerRuntimePlan {
@@ -47,6 +49,7 @@ public final class ContainerRuntimePlan {
     files.add(directory(dropIns()));
     files.add(file(dropIn(), Templates.render("kubeadm/record.conf", dropInModel())));
     files.add(new Directory(record(), "root", "root", "0700", false));
+    files.addAll(new RuntimeAccess(planContext.inventory(), kubeNode).files());
     return files;
   }
 
@@ -55,7 +58,9 @@ public final class ContainerRuntimePlan {
    * start.
    */
   public Resource service() {
-    return new Service(unit(), inputs(), record(), "");
+    Set<String> inputs = new LinkedHashSet<>(inputs());
+    inputs.addAll(new RuntimeAccess(planContext.inventory(), kubeNode).inputs());
+    return new Service(unit(), List.copyOf(inputs), record(), "");
   }
 
   private List<Resource> containerd(boolean isReverted) {
@@ -63,7 +68,12 @@ public final class ContainerRuntimePlan {
     List<Resource> files = new ArrayList<>();
     files.add(directory("/etc/containerd"));
     files.add(new FileBackup(ContainerdConfig.PATH, File.MARK));
-    files.add(isReverted ? config.unedited() : config.wanted());
+    files.add(
+        new RegistryLogins(kubeNode).addedTo(isReverted ? config.unedited() : config.wanted()));
+    var registries = kubeNode.facts().file(ImageSupply.REGISTRIES);
+    if (registries == null || registries.isDirectory()) {
+      files.add(new Directory(ImageSupply.REGISTRIES, "root", "root", null, false));
+    }
     if (kubeNode.settings().archive(Name.CONTAINERD).isPresent()) {
       String text = Templates.render("kubeadm/containerd.service", config.model(config.isModern()));
       files.add(new Unit("containerd.service", text));

@@ -111,6 +111,6 @@ public record ContainerdConfig(KubeNode node) {
   }
 
   private String text(PrivateFile file) {
-    return node.facts().text(file).orElse("");
+    return RegistryLogins.removedFrom(node.facts().text(file).orElse(""));
   }
 }

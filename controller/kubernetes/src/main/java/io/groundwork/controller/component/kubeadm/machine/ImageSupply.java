@@ -1,8 +1,11 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
+import io.groundwork.agent.download.HttpProxy;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
+import io.groundwork.agent.query.SourceQuery.RegistryLogin;
+import io.groundwork.agent.query.SourceQuery.RegistryServer;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
 import io.groundwork.controller.component.Components;
@@ -11,14 +14,17 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NamedPaths;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.baseline.InternetAccess;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.Registries;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that a node can get images: from an archive of the inventory, itself, or a registry. */
 public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
@@ -49,20 +55,70 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
       }
       missing.removeAll(names);
     }
-    List<String> planned = plannedRegistries(host);
+    List<String> planned = new ArrayList<>(plannedRegistries(host));
+    planned.addAll(node.settings().registries().keySet());
     if (missing.removeIf(
             image -> planned.contains("_default") || planned.contains(image.split("/", 2)[0]))
         && missing.isEmpty()) {
       new HostCheck(findings, host.name(), NAME)
-          .pass("no registry was asked, because a playbook has settings for it");
+          .pass("no registry was asked, because the inventory or a playbook has settings for it");
       return;
     }
     QueryResult<Answer.Text> answer =
         missing.isEmpty()
             ? new QueryResult.Answered<>(
                 new Answer.Text("the archives have " + String.join(", ", images)))
-            : nodeQueries.ask(host.name(), new ImageSearch(missing, SEARCH_MILLIS));
+            : nodeQueries.ask(host.name(), new ImageSearch(missing, proxy(node), SEARCH_MILLIS));
     report(host, answer, setting);
+  }
+
+  /** Checks that containerd will read the inventory's registries, and that they admit the node. */
+  void checkRegistries(KubeNode node) {
+    HostCheck check = new HostCheck(findings, node.name(), "registry");
+    RegistryFiles files =
+        new RegistryFiles(new Registries(planContext.inventory(), node.host()), node);
+    for (var entry : files.registries().servers().entrySet()) {
+      String name = entry.getKey();
+      if (!files.isForeign(name) && !plannedRegistries(node.host()).contains(name)) {
+        // The registry behind a mirror may be out of reach.
+        entry.getValue().stream()
+            .filter(server -> server.login() != null || entry.getValue().indexOf(server) == 0)
+            .forEach(server -> logIn(node, server, check));
+      } else if (files.wanted().containsKey(name)) {
+        check.error(
+            REGISTRIES + " has your own settings for " + name,
+            "kubeadm.registries would replace them",
+            "Move that directory away, also in playbooks. Or set only user and password.");
+      }
+    }
+    new RegistryLogins(node).check(check);
+    if (node.usesDocker() && proxy(node) != null) {
+      check.warning("Docker gets no proxy", "its restart would end pods", "Set it in its unit.");
+    }
+  }
+
+  /** Silence is only a warning: the cluster may run this registry, or need a repair without it. */
+  private void logIn(KubeNode node, RegistryServer server, HostCheck check) {
+    var answer =
+        nodeQueries.ask(node.name(), new RegistryLogin(server, proxy(node), SEARCH_MILLIS));
+    String why = "pods cannot pull their images from there";
+    if (answer.isAnswered()) {
+      check.pass(server.api() + ": " + answer.answer().text());
+    } else if (answer.isFailed()) {
+      String next =
+          "Correct its login or authority in kubeadm.registries. For plain HTTP, set mirror to its own URL.";
+      AcceptedLimitations.reportLimitation(
+          findings, node.host(), NAME, server.api() + ": " + answer.why(), why, next);
+    } else {
+      check.warning(
+          server.api() + ": " + answer.why(),
+          why,
+          "Check the address. " + InternetAccess.advice(node.host()));
+    }
+  }
+
+  private @Nullable HttpProxy proxy(KubeNode node) {
+    return new RuntimeAccess(planContext.inventory(), node).proxy();
   }
 
   /** Returns the registries whose settings come before containerd; all, if they are one archive. */
@@ -90,12 +146,13 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
           "pods cannot start without their image",
           "Correct the version or "
               + setting
-              + ", or add an archive of the images to kubeadm.cluster.images.");
+              + ", name a mirror in kubeadm.registries, or add an archive of the images to kubeadm.cluster.images. "
+              + InternetAccess.advice(host));
     } else {
       check.warning(
           "the images could not be checked: " + answer.why(),
           "pods cannot start without their image",
-          "Make sure that containerd can pull them on this node.");
+          "If the registry needs a CA or a login, set them in kubeadm.registries.");
     }
   }
 }

@@ -50,6 +50,7 @@ public final class NodeSupply {
     ContainerdVersion.check(node, versions, nodeQueries, findings);
     KernelRequirements.MODULES.forEach(this::module);
     kernelSettings();
+    new ImageSupply(planContext, nodeQueries, findings).checkRegistries(node);
     images();
   }
 

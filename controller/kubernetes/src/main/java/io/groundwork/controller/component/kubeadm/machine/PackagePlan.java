@@ -69,7 +69,9 @@ public record PackagePlan(KubeNode kubeNode) {
     kernelModules().ifPresent(wanted::add);
     runtime().ifPresent(name -> wanted.add(Wanted.any(name)));
     if (!kubeNode.fromArchives()) {
-      if (kubeNode.minorVersion().asksForCrictl() && !kubeNode.usesDocker()) {
+      // An operator needs crictl while the API is down, but a mirror may lack it from 1.32 on.
+      boolean isOffered = repositories().stream().anyMatch(r -> r.url().contains("//pkgs.k8s.io/"));
+      if ((kubeNode.minorVersion().asksForCrictl() || isOffered) && !kubeNode.usesDocker()) {
         wanted.add(Wanted.any("cri-tools"));
       }
       wanted.addAll(kubernetes());

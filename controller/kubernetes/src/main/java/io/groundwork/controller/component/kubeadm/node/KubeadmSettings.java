@@ -43,7 +43,7 @@ public record KubeadmSettings(
         @OnChange(
             value = DEPENDS,
             note =
-                "Applied to machines that have not joined a cluster. Members get kubeadm, kubelet and kubectl with their next upgrade.",
+                "Applied to machines that have not joined a cluster. Members get helm and crictl at once, and kubeadm, kubelet and kubectl with their next upgrade.",
             see = "docs/guides/kubernetes.md#install-without-internet-access")
         List<ProgramArchive> archives,
     @Setting(doc = "Source of the Kubernetes packages. Default: the node's own repositories.")
@@ -66,6 +66,12 @@ public record KubeadmSettings(
             note = "Applied to machines that have not joined a cluster.",
             see = "docs/guides/kubernetes.md")
         @Nullable String sandboxImage,
+    @Setting(doc = "Mirrors, CAs and logins, by the registry's HOST[:PORT].", value = "{}")
+        @OnChange(
+            value = DEPENDS,
+            note = "containerd restarts for a login; pods go on.",
+            see = "docs/guides/registries.md")
+        Map<String, RegistrySettings> registries,
     @Setting(doc = "The cluster to create. Default: the machines are only prepared for kubeadm.")
         @OnChange(
             value = DEPENDS,

@@ -2,6 +2,8 @@ package io.groundwork.controller.component.kubeadm.node;
 
 import io.groundwork.inventory.value.Version;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,12 +46,6 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
   /** Accepted with a warning. */
   private static final KubernetesMinorVersion OBSOLETE = new KubernetesMinorVersion(20, 15, "3.2");
 
-  /**
-   * The release for new clusters. Later series are announced to need containerd 2, which Debian 13
-   * lacks.
-   */
-  public static final String SUGGESTED = "1.37.4";
-
   /** The release for new clusters with control groups of version 1, as on a stock EL8. */
   public static final String SUGGESTED_FOR_CGROUP_1 = "1.34.13";
 
@@ -71,6 +67,20 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
     return version.number(1) == OBSOLETE.minor()
         ? Optional.of(OBSOLETE)
         : KNOWN.stream().filter(l -> l.minor() == version.number(1)).findFirst();
+  }
+
+  /**
+   * Returns the release for new clusters: the oldest series from 1.37 on with four months of fixes
+   * left. By Kubernetes' schedule, it has long had its fourth patch. Later series are announced to
+   * need containerd 2, which Debian 13 lacks.
+   */
+  public static String suggested(YearMonth now) {
+    long months = LAST.endOfLife().until(now.plusMonths(4), ChronoUnit.MONTHS);
+    return "1." + Math.max(37, LAST.minor() + Math.floorDiv(months + 3, 4)) + ".4";
+  }
+
+  public static String suggested() {
+    return suggested(YearMonth.now(ZoneOffset.UTC));
   }
 
   /** Returns the entry for a version that has been validated. */

@@ -157,4 +157,20 @@ class UpgradePreflightTest {
         .allMatch(found -> found.level() == Event.Level.WARNING && found.why().contains("3.5.26"))
         .hasSize(warnings);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.37.4, 3.6.8-0, 1",
+    "1.37.4, 3.6.10-0, 1",
+    "1.37.4, 3.6.11-0, 0",
+    "1.36.5, 3.6.8-0, 0"
+  })
+  void anEtcdThatCannotRollTo37IsNamed(String wanted, String etcd, int warnings) {
+    PlanContextBuilder cluster = KubernetesMembers.of("1.36.1", wanted);
+    cluster.facts("cp1").file(EtcdUpgradeCheck.IMAGE, "    image: registry.k8s.io/etcd:" + etcd);
+
+    assertThat(cluster.preflight("kubeadm"))
+        .filteredOn(found -> found.check().equals("etcd-version"))
+        .hasSize(warnings);
+  }
 }

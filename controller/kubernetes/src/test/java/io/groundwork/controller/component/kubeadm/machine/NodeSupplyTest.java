@@ -225,4 +225,12 @@ class NodeSupplyTest {
     assertThat(cluster.resources("kubeadm", "w1").toString())
         .contains("https://m.example.net/v1.99/", "1.99.2");
   }
+
+  @Test
+  void crictlComesFromTheOfficialRepositoryAlthoughKubeadmDoesNotNeedIt() {
+    assertThat(trial().versions()).doesNotContainKey("cri-tools");
+    cluster.set(
+        "/components/kubeadm/repository/url", "'" + OfficialRepositories.KUBERNETES_URL + "'");
+    assertThat(trial().versions()).containsKey("cri-tools");
+  }
 }
