@@ -30,6 +30,8 @@
 - name: broker settings
   edits:
     - {kafka/heap: 448m}
+    - {kafka/logging/levels: {org.apache.kafka.clients: WARN}}
+    - {kafka/logging: {size: 5m, keep: 2, gc: true, directory: /var/log/kafka-moved}}
     - {/hosts/<host>/kafka/heap: 416m}
     - {kafka/jvm_options: [-Xss768k]}
     - {kafka/properties/num.network.threads: 2}
@@ -95,6 +97,8 @@
   when: [kafka-controller]
   edits:
     - {kafka-controller/heap: 288m}
+    - {kafka-controller/logging/levels: {org.apache.kafka.clients: WARN}}
+    - {kafka-controller/logging: {size: 5m, keep: 2, gc: true, directory: /var/log/kafka-controller-moved}}
     - {kafka-controller/jvm_options: [-Xss768k]}
     - {kafka-controller/properties/num.io.threads: 2}
 - name: controller place
@@ -110,6 +114,8 @@
   when: [zookeeper]
   edits:
     - {zookeeper/heap: 288m}
+    - {zookeeper/logging/levels: {org.apache.kafka.clients: WARN}}
+    - {zookeeper/logging: {size: 5m, keep: 2, gc: true, directory: /var/log/zookeeper-moved}}
     - {zookeeper/jvm_options: [-Xss768k], zookeeper/unprotected: [<host>]}
     - {zookeeper/properties/maxClientCnxns: 80}
     - {zookeeper/version: 3.8.4, zookeeper/archive: "<zookeeper:3.8.4>"}
@@ -207,6 +213,8 @@
   when: [kafka-connect]
   edits:
     - {kafka-connect/heap: 416m}
+    - {kafka-connect/logging/levels: {org.apache.kafka.clients: WARN}}
+    - {kafka-connect/logging: {size: 5m, keep: 2, gc: true, directory: /var/log/kafka-connect-moved}}
     - {kafka-connect/port: 8183}
     - {kafka-connect/jvm_options: ["-XX:TieredStopAtLevel=1", -Xss768k]}
     - {kafka-connect/properties/offset.flush.interval.ms: 4000}

@@ -15,17 +15,17 @@ Configuration:
       SizeBasedTriggeringPolicy:
         size: ${log.megabytes()}MB
       DefaultRolloverStrategy:
-        max: ${log.kept()}
+        max: ${log.settings().keep()}
         fileIndex: min
   Loggers:
     Root:
-      level: INFO
+      level: ${log.levels().get("root")}
       AppenderRef:
         - ref: console
         - ref: file
     # A line for every request that a client sends is too much.
     Logger:
-      - name: kafka.request.logger
-        level: WARN
-      - name: kafka.network.RequestChannel$
-        level: WARN
+      @for(var logger : log.loggers())
+      - name: ${logger}
+        level: ${log.levels().get(logger)}
+      @endfor

@@ -11,7 +11,7 @@
     <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
       <fileNamePattern>${log.path()}.%i</fileNamePattern>
       <minIndex>1</minIndex>
-      <maxIndex>${log.kept()}</maxIndex>
+      <maxIndex>${log.settings().keep()}</maxIndex>
     </rollingPolicy>
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
       <maxFileSize>${log.megabytes()}MB</maxFileSize>
@@ -20,7 +20,10 @@
       <pattern>%d{ISO8601} %p %m [%t] \(%logger\)%n</pattern>
     </encoder>
   </appender>
-  <root level="INFO">
+  @for(var logger : log.loggers())
+  <logger name="${logger}" level="${log.levels().get(logger)}"/>
+  @endfor
+  <root level="${log.levels().get("root")}">
     <appender-ref ref="console"/>
     <appender-ref ref="file"/>
   </root>

@@ -67,6 +67,9 @@ final class ConnectHandlers {
   }
 
   private void addConnect() {
+    table.on(
+        ConnectQuery.SetWorkerLevels.class,
+        (q, time) -> new ConnectorChanges(q.worker(), time).setLogLevels(q.levels()));
     table.on(MirrorQuery.ReadConfigTopic.class, ConfigTopic::answer);
     table.on(MirrorQuery.FindPosition.class, OffsetsTopic::answer);
     table.onUnchecked(ConnectQuery.Await.class, ConnectorWatch::await);

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.RecoveryQuery;
 import io.groundwork.agent.query.ReplicaQuery;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.probe.client.AdminBootstrap;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
@@ -197,6 +198,9 @@ final class KafkaHandlers {
     table.on(
         KafkaQuery.ReloadCertificates.class,
         (q, time) -> reload(admin(q.servers(), q.isController()), q, time));
+    table.on(
+        KafkaQuery.SetLogLevels.class,
+        (q, time) -> setLogLevels(admin(q.servers(), q.isController()), q, time));
     table.on(QuotaQuery.Read.class, (q, time) -> UserQuotas.read(admin(q.brokers()), time));
     table.on(
         QuotaQuery.Change.class,
@@ -271,6 +275,29 @@ final class KafkaHandlers {
             "loading the certificates",
             deadline);
     return new Answer.Text("certificates loaded");
+  }
+
+  /** Kafka refuses a logger that it has not created, such as most packages. */
+  private static Answer.Text setLogLevels(
+      Admin admin, KafkaQuery.SetLogLevels query, QueryDeadline deadline)
+      throws UnansweredException, InterruptedException {
+    var node = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "" + query.node());
+    String action = "setting log levels";
+    var present = AdminFutures.get(admin.describeConfigs(List.of(node)).all(), action, deadline);
+    List<AlterConfigOp> changes =
+        present.values().stream()
+            .flatMap(loggers -> loggers.entries().stream())
+            .map(
+                each ->
+                    new ConfigEntry(
+                        each.name(), KafkaLogLevels.inherited(query.levels(), each.name())))
+            .filter(each -> each.value() != null)
+            .map(each -> new AlterConfigOp(each, AlterConfigOp.OpType.SET))
+            .toList();
+    Void unused =
+        AdminFutures.get(
+            admin.incrementalAlterConfigs(Map.of(node, changes)).all(), action, deadline);
+    return new Answer.Text("levels set");
   }
 
   private Admin admin(String brokers) {

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 public final class CheckpointTimes {
   public static final String CHECKPOINT = "replication-offset-checkpoint";
   static final String FILE = RecordKind.DATA_CHECKPOINTS.path();
-  private static final String SERVER_LOG = "/var/log/kafka/server.log";
   private static final long TOLERANCE_SECONDS = 600;
 
   private CheckpointTimes() {}
@@ -51,7 +50,7 @@ public final class CheckpointTimes {
     long now = written(checkpoint, node);
     return now > 0
         && now != atStart
-        && written(SERVER_LOG, node) - now > TOLERANCE_SECONDS
+        && written(ServerLog.of("kafka.service", node), node) - now > TOLERANCE_SECONDS
         && (now < atStart
             || node.files(checkpoint).stream()
                 .anyMatch(file -> file.changedMillis() / 1000 - now > TOLERANCE_SECONDS))

@@ -1,5 +1,6 @@
 package io.groundwork.agent.diagnosis;
 
+import io.groundwork.agent.data.ServerLog;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.NodeView;
@@ -75,7 +76,7 @@ record UnitJournal(String journal, String failureLog) {
     return LastStartJournal.ofFailure(log.substring(start));
   }
 
-  /** Reads the log files of a service below /var/log, for units with an empty journal. */
+  /** Reads the log files of a service, for units with an empty journal. */
   private static final class ServiceLog {
     private static final int MOST_LOG = 1 << 16;
 
@@ -87,8 +88,7 @@ record UnitJournal(String journal, String failureLog) {
 
     /** Returns the last lines of the newest log of the unit's service. */
     String tail(String unit, int lines) throws IOException {
-      int dot = unit.lastIndexOf('.');
-      String directory = "/var/log/" + (dot < 0 ? unit : unit.substring(0, dot));
+      String directory = ServerLog.of(unit, view).replaceFirst("/[^/]*$", "");
       String newest = newest(directory);
       if (newest == null) {
         return "no journal, and no log file in " + directory;
@@ -109,7 +109,7 @@ record UnitJournal(String journal, String failureLog) {
       long time = Long.MIN_VALUE;
       for (String name : names) {
         PathStatus pathStatus = view.stat(directory + "/" + name);
-        boolean log = name.endsWith(".log") || name.endsWith(".out");
+        boolean log = (name.endsWith(".log") && !name.equals("gc.log")) || name.endsWith(".out");
         if (log && pathStatus != null && pathStatus.isFile() && pathStatus.mtimeMillis() > time) {
           newest = directory + "/" + name;
           time = pathStatus.mtimeMillis();

@@ -105,4 +105,8 @@ public sealed interface ConnectQuery<A extends Answer> extends NodeQuery<A>, Nod
   /** Deletes a connector, but not its offsets. Nothing changes if there is no such connector. */
   record Delete(RestEndpoint worker, String name, int timeoutMillis)
       implements ConnectQuery<Answer.Text> {}
+
+  /** Sets log levels of this worker alone, like {@link KafkaQuery.SetLogLevels}. */
+  record SetWorkerLevels(RestEndpoint worker, Map<String, String> levels, int timeoutMillis)
+      implements ConnectQuery<Answer.Text> {}
 }

@@ -80,6 +80,15 @@ public sealed interface KafkaQuery<A extends Answer> extends NodeQuery<A>, NodeQ
   record Reassignments(String brokers, int timeoutMillis)
       implements KafkaQuery<ClusterAnswer.Reassignments>, ReadOnly<ClusterAnswer.Reassignments> {}
 
+  /**
+   * Sets log levels until the process ends.
+   *
+   * @param levels each for a logger and those below it; the root has the empty name
+   */
+  record SetLogLevels(
+      String servers, boolean isController, int node, Map<String, String> levels, int timeoutMillis)
+      implements KafkaQuery<Answer.Text> {}
+
   /** Reads the consumer groups, and names some of each kind. */
   record Groups(String brokers, int names, int timeoutMillis)
       implements KafkaQuery<ConsumerGroups>, ReadOnly<ConsumerGroups> {}

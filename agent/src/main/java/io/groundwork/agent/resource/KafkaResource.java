@@ -14,6 +14,7 @@ public sealed interface KafkaResource extends Resource
         KafkaClusterSettings,
         KafkaConnector,
         KafkaLiftedBlocks,
+        KafkaLogLevels,
         KafkaMirror,
         KafkaQuotas,
         KafkaTopics {

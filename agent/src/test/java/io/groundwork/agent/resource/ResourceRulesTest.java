@@ -13,6 +13,7 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.query.UnservedReplica;
@@ -216,6 +217,10 @@ class ResourceRulesTest {
             "10.77.0.11:9092",
             KafkaQuotas.Part.ALL,
             List.of(new Quota("orders", "producer_byte_rate", "1000"))),
+        new KafkaLogLevels(
+            "kafka.service",
+            File.ofRecord("/etc/kafka/log4j.properties", "log4j.rootLogger=WARN"),
+            new KafkaQuery.SetLogLevels("10.77.0.11:9092", false, 0, Map.of("", "WARN"), 1000)),
         new KafkaCertificate(
             "kafka.service",
             "10.77.0.11",

@@ -55,6 +55,10 @@ public final class UnknownKeys {
    * Returns the key that was probably meant, but never one whose unit differs without saying so.
    */
   private static String hint(String key, Collection<String> known) {
+    if (known.contains("logging") && key.matches("logs?_?[dD]ir")) {
+      return "for the service's own log, write logging: {directory: …}"
+          + (known.contains("log_dirs") ? "; for Kafka's partitions, write log_dirs" : "");
+    }
     NamedUnit unit = NamedUnit.in(key);
     String meant = DidYouMean.suggest(key, known);
     for (String each : known) {
@@ -64,9 +68,6 @@ public final class UnknownKeys {
     }
     if (meant == null) {
       return DidYouMean.hint(key, known);
-    }
-    if (meant.equals("log_dirs") && key.matches("logs?_?[dD]ir")) {
-      return "for Kafka's partitions, write log_dirs; the service's own log is always in /var/log/kafka";
     }
     if (meant.equals("id") && key.matches("[ug]id")) {
       return "remove it: the ids of the service's user and group are not settings";

@@ -7,6 +7,7 @@ import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.connect.RestClient.Response;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,16 @@ public final class ConnectorChanges {
 
   public Answer.Text deleteOffsets(String name) throws UnansweredException, InterruptedException {
     return done(send("DELETE", name, "/offsets", null), name + " has no offsets");
+  }
+
+  /** A request overwrites the levels below its logger, so the shorter names come first. */
+  public Answer.Text setLogLevels(Map<String, String> levels)
+      throws UnansweredException, InterruptedException {
+    for (Map.Entry<String, String> each : new TreeMap<>(levels).entrySet()) {
+      String path = "/admin/loggers/" + (each.getKey().isEmpty() ? "root" : each.getKey());
+      JsonValue unused = client.require(client.send("PUT", path, Map.of("level", each.getValue())));
+    }
+    return new Answer.Text("levels set");
   }
 
   /** Only the leader says whether a connector that is to be deleted exists. */

@@ -81,7 +81,7 @@ class IgnoredSettingsTest {
       required | kafka-controller | properties: {super.users: 'User:me'} | Groundwork sets its own value
       required | kafka-controller | properties: {ssl.client.auth: none} | on the listener controller_tls
       required | kafka | listeners: {apps: {port: 9200, network: 0.0.0.0/0}} | not on all
-      none | kafka | jvm_options: [-Xss1m, -Dkafka.logs.dir=/data/logs] | /var/log/kafka/server.log
+      none | kafka | jvm_options: [-Xss1m, -Dkafka.logs.dir=/data/logs] | kafka.logging sets the directory
       none | kafka-connect | jvm_options: ['-Djava.rmi.server.hostname={host}'] | ${host:name}
       none | kafka-connect | properties: {tag: '{address}'} | {address} is not filled in
       none | zookeeper | properties: {peerType: observer} | every member votes
@@ -120,7 +120,7 @@ class IgnoredSettingsTest {
           """
       security | scram_port: 9092 | move kafka.port
       security | controller_port: 9093 | move kafka-controller.port
-      kafka | log_dir: /var/log/kafka | the service's own log
+      kafka | log_dir: /var/log/kafka | write logging: {directory
       kafka | uid: 900 | user and group
       zookeeper | id: 1001 | only an adopted ensemble
       zookeeper | version: 3.4.14, properties: {admin.enableServer: true} | 3.4.14 is not supported

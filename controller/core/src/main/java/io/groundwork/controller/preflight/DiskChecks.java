@@ -11,10 +11,13 @@ import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.shared.service.LogFile;
+import io.groundwork.controller.component.shared.service.LogSettings;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Checks the file systems that will be written to: permissions, free space, inodes, speed. */
@@ -41,19 +44,23 @@ final class DiskChecks {
       Findings findings) {
     Facts facts = planContext.facts(host);
     List<String> all = new ArrayList<>(SYSTEM);
-    List<String> javaServices = new ArrayList<>();
     for (Component component : components) {
       if (host.has(component.schema().name())) {
         HostRequirements needs = component.requirements(planContext.inventory(), host);
         all.addAll(needs.writtenDirectories());
-        if (needs.heapBytes() > 0) {
-          javaServices.add(component.schema().name());
-        }
+      }
+    }
+    for (Map.Entry<String, LogSettings> log : LogSettings.on(host).entrySet()) {
+      String path = log.getValue().directory();
+      if (path != null) {
+        all.add(path);
+        LogRules.preflight(
+            new HostCheck(findings, host.name(), "log-directory"), facts, log.getKey(), path);
       }
     }
     writable(new HostCheck(findings, host.name(), "writable"), facts, all);
     inodes(new HostCheck(findings, host.name(), "inodes"), facts, condition, all);
-    LogFile.check(new HostCheck(findings, host.name(), "log-space"), facts, javaServices);
+    LogFile.check(new HostCheck(findings, host.name(), "log-space"), host, facts);
     if (host.has("jdk")) {
       temporary(new HostCheck(findings, host.name(), "tmp-exec"), facts);
     }

@@ -154,7 +154,7 @@
 - name: broker-refused
   pattern: 'Unable to register broker (?<id>\d+) because the controller returned error (?<error>\w+)'
   means: the controllers refuse to register broker ${id} (${error})
-  next: See the log of the active controller, /var/log/kafka-controller/server.log, for the reason.
+  next: See the log of the active controller for the reason, with 'groundwork logs --only kafka-controller'.
 
 # --- Kafka: its settings ---
 

@@ -2,7 +2,6 @@ package io.groundwork.controller.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.fixture.FactsBuilder;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -27,26 +26,27 @@ class LogSizeTest {
     FactsBuilder node =
         cluster.facts("node1").file(path, usual).mount("/dev/vda2", "/var/log", "xfs", 0);
     assertThat(cluster.file(path, service, "node1").content()).isEqualTo(usual).contains("50MB");
-    assertThat(warnings(node, service))
+    assertThat(warnings(cluster))
         .singleElement()
         .asString()
-        .contains("550 MiB", "1024 MiB", "delete " + path);
+        .contains("660 MiB", "1024 MiB", "logging.size");
 
     node.wipe(path);
     String small = cluster.file(path, service, "node1").content();
     assertThat(small).isEqualTo(usual.replace("50MB", "10MB"));
-    assertThat(warnings(node.file(path, small), service)).isEmpty();
+    node.file(path, small);
+    assertThat(warnings(cluster)).isEmpty();
 
     node.mount("/dev/vda2", "/var/log", "xfs", 20L << 30);
     assertThat(cluster.file(path, service, "node1").content()).isEqualTo(small);
   }
 
-  private static List<Finding> warnings(FactsBuilder node, String service) {
+  private static List<Finding> warnings(PlanContextBuilder cluster) {
     Findings findings = new Findings();
     LogFile.check(
         new HostCheck(findings, "node1", "log-space"),
-        node.build(PathState.of(LogFile.configurations(service))),
-        List.of(service));
+        cluster.host("node1"),
+        cluster.gathered("node1"));
     return findings.all();
   }
 }

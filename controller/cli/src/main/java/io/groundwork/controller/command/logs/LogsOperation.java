@@ -121,7 +121,7 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
       for (Host host : context.selectedHosts(hosts, component)) {
         for (String unit : component.loggedUnits(hosts, host)) {
           String service = unit.replaceFirst("\\.service$", "");
-          String file = component instanceof MemberComponent ? LogFile.pathOf(service) : "";
+          String file = component instanceof MemberComponent ? LogFile.pathOf(host, service) : "";
           origins.add(new Origin(host.name(), service, new LogPage.Journal(unit, file)));
           if (!file.isEmpty()) {
             origins.add(new Origin(host.name(), service, new LogPage.File(file)));

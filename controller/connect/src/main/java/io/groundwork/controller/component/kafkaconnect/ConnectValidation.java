@@ -16,6 +16,7 @@ import io.groundwork.controller.component.kafkaconnect.worker.WorkerProperties;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.IgnoredValues;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.component.shared.setting.PortConflict;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -57,6 +58,7 @@ final class ConnectValidation {
     }
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
+    LogRules.validate(inventory, settings, Worker.NAME);
     IgnoredValues.check(settings, Worker.NAME, h -> of(h).properties(), h -> of(h).jvmOptions());
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
     settings.checkProperties(

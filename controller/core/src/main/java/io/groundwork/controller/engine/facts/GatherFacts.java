@@ -1,7 +1,6 @@
 package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.facts.FactRequest;
-import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.history.RunNote;
@@ -16,6 +15,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.check.LoopbackName;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.service.LogFile;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.PassedGates;
@@ -175,8 +175,8 @@ public final class GatherFacts {
         requirements
             .takeovers()
             .forEach(target -> requests.addAll(TakeoverChecks.requests(target)));
-        if (requirements.heapBytes() > 0) {
-          requests.addAll(PathState.of(LogFile.configurations(name)));
+        if (LogSettings.on(host).containsKey(name)) {
+          requests.addAll(LogFile.requests(host, name));
         }
       }
     }

@@ -4,6 +4,8 @@ import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.service.LogFile;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Level;
@@ -77,6 +79,7 @@ public record HostDisks(RunContext context, PlanContext hosts) {
 
   private List<StatusLine> systemDisks(Host host, List<DataDiskUsage.Usage> data) {
     Set<String> paths = new LinkedHashSet<>(List.of("/etc", RecordStore.FOLDER));
+    LogSettings.on(host).keySet().forEach(name -> paths.add(LogFile.directoryOf(host, name)));
     for (String parent :
         List.of("/var/log/", "/var/cache/", "/var/lib/", "/opt/groundwork-cache/")) {
       host.roles().forEach(role -> paths.add(parent + role));

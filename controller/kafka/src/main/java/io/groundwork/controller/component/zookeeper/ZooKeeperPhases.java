@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
@@ -89,6 +88,7 @@ final class ZooKeeperPhases {
         .data(MemberData.directories(member.host()))
         .directories(isDynamic() ? List.of(DynamicReconfig.prepare()) : List.of())
         .configuration(configuration(member))
+        .logging(logFile(member), null)
         .completion(completion)
         .takingOver(planContext.facts(member.host()));
   }
@@ -102,14 +102,7 @@ final class ZooKeeperPhases {
     work.add(
         new File(
             CFG, cfg, "root", USER, "0640", InventorySecrets.in(cfg, planContext.inventory())));
-    work.add(
-        new File(
-            log.path(),
-            log.content(planContext.facts(member.host())),
-            "root",
-            USER,
-            "0640",
-            false));
+    work.add(new File(log.path(), log.content(logFile(member)), "root", USER, "0640", false));
     work.add(new File(id.path(), id.content(member.id()), USER, USER, "0644", false));
     work.addAll(keptFiles(member).copies());
     if (isDynamic()) {
@@ -147,7 +140,7 @@ final class ZooKeeperPhases {
             UnitSandbox.lines(
                 planContext.facts(member.host()),
                 ZooKeeper.UNIT,
-                MemberData.directories(member.host()),
+                logFile(member).writtenWith(MemberData.directories(member.host())),
                 JvmOptions.withValuesOf(
                     member.settings().properties(), member.settings().jvmOptions())),
             preparation(member),
@@ -161,7 +154,12 @@ final class ZooKeeperPhases {
       lines.addAll(ClusterKeys.of(planContext).unitLines(member.host(), ZooKeeper.NAME));
     }
     lines.addAll(keptFiles(member).unitLines());
+    lines.addAll(logFile(member).unitLines());
     return lines;
+  }
+
+  private LogFile logFile(Member member) {
+    return LogFile.of(member.host(), ZooKeeper.NAME, planContext.facts(member.host()));
   }
 
   private KeptFiles.Access keptFiles(Member member) {
@@ -179,6 +177,8 @@ final class ZooKeeperPhases {
             log.option());
     List<String> arguments =
         JvmOptions.merge(defaults, keptFiles(member).rewrite(member.settings().jvmOptions()));
+    arguments.addAll(
+        0, logFile(member).gcOptions(HostJdk.of(planContext, member.host()).feature()));
     arguments.add("-cp");
     arguments.add(tarball(member).classPath());
     arguments.add("org.apache.zookeeper.server.quorum.QuorumPeerMain");
@@ -200,8 +200,8 @@ final class ZooKeeperPhases {
               "/etc/zookeeper/log4j.properties", "log4j.properties", "log4j.configuration=file:");
     }
 
-    String content(Facts facts) {
-      return Templates.render("zookeeper/" + template, LogFile.of(ZooKeeper.NAME, facts));
+    String content(LogFile file) {
+      return Templates.render("zookeeper/" + template, file);
     }
 
     String option() {

@@ -6,6 +6,7 @@ import static io.groundwork.inventory.OnChange.Effect.REFUSED;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
 import io.groundwork.controller.component.DownloadPlace;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
@@ -44,6 +45,7 @@ public record ZooKeeperSettings(
             of = "zookeeper",
             note = "An option that Java does not know stops the run at the first member.")
         List<String> jvmOptions,
+    @Setting(doc = LogSettings.DOC, value = "{}") LogSettings logging,
     @Setting(doc = "Port for clients.", value = "2181")
         @OnChange(
             value = RESTART,
@@ -124,4 +126,5 @@ public record ZooKeeperSettings(
             min = 1,
             max = 999_999_999)
         @OnChange(value = REFUSED, note = "Also with a new directory.")
-        @Nullable Integer id) {}
+        @Nullable Integer id)
+    implements LogSettings.LoggedService {}

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.IgnoredValues;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.component.shared.setting.MemberIds;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -78,6 +79,9 @@ final class ZooKeeperValidation {
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
+    LogRules.validate(inventory, settings, ZooKeeper.NAME);
+    Violation tooMany = new Violation("logback keeps at most 20 files", "raise size instead");
+    settings.check(h -> of(h).logging().keep() > 20 ? tooMany : null, "logging", "keep");
     IgnoredValues.check(settings, ZooKeeper.NAME, h -> of(h).properties(), h -> of(h).jvmOptions());
     settings.check(h -> SettingRules.directory(of(h).dataDir()), "data_dir");
     settings.check(h -> ports(of(h)));

@@ -1,9 +1,13 @@
 package io.groundwork.controller.component.kubeadm;
 
+import static io.groundwork.agent.resource.archive.ArchiveInfo.Content.OTHER_FILE;
+import static io.groundwork.agent.resource.archive.ArchiveInfo.Content.USER_FILE;
+
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.agent.resource.kubernetes.EncryptionKeys;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.HostRequirements;
@@ -44,6 +48,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Collects what a Kubernetes node needs of its host: archives, ports, and the paths to read first.
@@ -87,20 +92,22 @@ final class NodeRequirements {
       requirements.request(NodeSettings.requests(cluster));
       requirements.inspect(
           List.of(ClusterUpgrade.SNAPSHOTS.path(), RoutedNetwork.INSTALLED_SCRIPT));
-      cluster.images().forEach(each -> requirements.archive(file("images", each)));
-      UserManifests.sources(host).forEach(requirements::archive);
+      cluster.images().forEach(each -> requirements.archive(file("images", each, OTHER_FILE)));
+      for (Map.Entry<String, SourceFile> each : cluster.manifests().entrySet()) {
+        requirements.archive(file("manifests." + each.getKey(), each.getValue(), USER_FILE));
+      }
       SourceFile network = cluster.network();
       if (network != null) {
-        requirements.archive(file("network", network));
+        requirements.archive(file("network", network, OTHER_FILE));
       }
     }
     return requirements;
   }
 
-  private static ArchiveSpec file(String setting, SourceFile file) {
+  private static ArchiveSpec file(String setting, SourceFile file, ArchiveInfo.Content content) {
     String place = KubeNode.NAME + ".cluster." + setting;
-    return new ArchiveSpec(place, null, file.file(), file.sha512(), file.sha256(), null, true)
-        .downloadedOn(file.download());
+    return new ArchiveSpec(
+        place, null, file.file(), file.sha512(), file.sha256(), null, content, file.download());
   }
 
   private static List<String> pathsToInspect(Host host) {

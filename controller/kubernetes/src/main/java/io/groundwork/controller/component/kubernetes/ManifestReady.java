@@ -90,9 +90,8 @@ record ManifestReady(
     String object = kind.replaceFirst(".* ", "") + " " + namespace + "/" + Column.NAME.text(row);
     boolean isJob = kind.equals("batch/v1 Job");
     if (isJob && hasCondition(row, "Failed")) {
-      return Optional.of(
-          new Verdict.Never(
-              object + " has failed; read its log with kubectl, delete it, and install again"));
+      String next = "read its log with kubectl, delete it, and install again";
+      return Optional.of(new Verdict.Never(object + " has failed; " + next));
     }
     boolean waits =
         isJob

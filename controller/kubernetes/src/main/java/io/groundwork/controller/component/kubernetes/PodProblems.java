@@ -19,7 +19,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Explains why pods of a workload are not ready, and whether waiting can help. */
-final class PodProblems {
+record PodProblems(String controlPlane, String namespace, NodeQueries nodeQueries) {
   /** Pods without a node wait for volumes and for other pods to end, but not for long. */
   private static final Duration SCHEDULING = Duration.ofSeconds(90);
 
@@ -30,16 +30,6 @@ final class PodProblems {
       Pattern.compile("not found|no such host|denied|unauthorized|[Ii]nvalid|couldn't parse");
 
   private static final String BACK_OFF = "Back-off pulling image \"[^\"]*\"";
-
-  private final String controlPlane;
-  private final String namespace;
-  private final NodeQueries nodeQueries;
-
-  PodProblems(String controlPlane, String namespace, NodeQueries nodeQueries) {
-    this.controlPlane = controlPlane;
-    this.namespace = namespace;
-    this.nodeQueries = nodeQueries;
-  }
 
   /**
    * The reason why a pod is not ready.

@@ -1,11 +1,11 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
-import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -13,7 +13,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
-import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
@@ -34,23 +33,6 @@ public final class UserManifests {
 
   private UserManifests() {}
 
-  /** Returns the files that a node gets. */
-  public static List<ArchiveSpec> sources(Host host) {
-    KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
-    return cluster == null || !KubeNode.settings(host).controlPlane()
-        ? List.of()
-        : cluster.manifests().entrySet().stream()
-            .map(each -> source(each.getKey(), each.getValue()))
-            .toList();
-  }
-
-  private static ArchiveSpec source(String name, SourceFile file) {
-    String place = KubeNode.NAME + ".cluster.manifests." + name;
-    ArchiveInfo.Content content = ArchiveInfo.Content.USER_FILE;
-    return new ArchiveSpec(
-        place, null, file.file(), file.sha512(), file.sha256(), null, content, file.download());
-  }
-
   /**
    * Returns a phase for each manifest, if they follow this component: the volumes, which their pods
    * may claim, or else the cluster. A repair does not depend on them.
@@ -62,16 +44,13 @@ public final class UserManifests {
       return List.of();
     }
     List<Phase> phases = new ArrayList<>();
-    files(planContext)
-        .forEach(
-            (name, file) -> {
-              Resource objects =
-                  new KubernetesObjects("manifest " + name, "", file.path() + "/" + file.program());
-              Gate ready = new ManifestReady(component, first.name(), name, file.path(), true);
-              phases.add(
-                  new Phase(component, "Manifests", Map.of(first.name(), List.of(objects)))
-                      .withGates(List.of(ready)));
-            });
+    for (String name : listed(planContext).keySet()) {
+      String path = directory(name) + "/" + file(planContext, name).program();
+      List<Resource> objects = List.of(new KubernetesObjects("manifest " + name, "", path));
+      Gate ready = new ManifestReady(component, first.name(), name, directory(name), true);
+      Phase phase = new Phase(component, "Manifests", Map.of(first.name(), objects));
+      phases.add(phase.withGates(List.of(ready)));
+    }
     return phases;
   }
 
@@ -81,7 +60,7 @@ public final class UserManifests {
       return List.of();
     }
     List<Resource> resources = new ArrayList<>(List.of(WorkloadPhases.directory()));
-    resources.addAll(files(planContext).values());
+    listed(planContext).keySet().forEach(name -> resources.add(file(planContext, name)));
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     controlPlanes(planContext).forEach(host -> work.put(host.name(), resources));
     return List.of(new Phase(KubeNode.NAME, "Manifests", work));
@@ -110,28 +89,12 @@ public final class UserManifests {
                         .formatted(Kubectl.ADMIN, directory(name), String.join(", ", having)))));
   }
 
-  /**
-   * A file is named after its digest, so that a plan never compares the objects with an old one.
-   */
-  private static Map<String, ProgramFile> files(PlanContext planContext) {
-    Map<String, ProgramFile> files = new LinkedHashMap<>();
-    listed(planContext)
-        .forEach(
-            (name, source) -> {
-              ArchiveFile file = planContext.archive(source.file());
-              String stored = "%.12s.yaml".formatted(file.digest());
-              files.put(
-                  name,
-                  new ProgramFile(
-                      directory(name),
-                      stored,
-                      false,
-                      file.name(),
-                      file.algorithm(),
-                      file.digest(),
-                      file.size()));
-            });
-    return files;
+  /** A file is named after its digest, so that no plan compares the objects with an old one. */
+  private static ProgramFile file(PlanContext planContext, String name) {
+    ArchiveFile file = planContext.archive(requireNonNull(listed(planContext).get(name)).file());
+    String stored = "%.12s.yaml".formatted(file.digest());
+    return new ProgramFile(
+        directory(name), stored, false, file.name(), file.algorithm(), file.digest(), file.size());
   }
 
   private static Map<String, SourceFile> listed(PlanContext planContext) {

@@ -6,6 +6,7 @@ import static io.groundwork.inventory.OnChange.Effect.RESTART;
 import io.groundwork.agent.secret.PluginSecrets;
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
@@ -49,6 +50,7 @@ public record ConnectSettings(
             of = "kafka-connect",
             see = "docs/guides/connect.md#restarts-of-workers")
         List<String> jvmOptions,
+    @Setting(doc = LogSettings.DOC, value = "{}") LogSettings logging,
     @Setting(doc = "Additional lines of worker.properties, by name.", value = "{}")
         @OnChange(
             value = RESTART,
@@ -79,7 +81,7 @@ public record ConnectSettings(
             note = "Only the mirror's connectors restart. Removed: it stays as it is.",
             see = "docs/guides/mirror.md")
         Map<String, MirrorSettings> mirrors)
-    implements InventorySecrets.Holder {
+    implements InventorySecrets.Holder, LogSettings.LoggedService {
 
   /** Converters and configuration providers are plug-ins, with their own names for passwords. */
   @Override

@@ -18,6 +18,7 @@ import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.process.KafkaLogging;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
@@ -29,6 +30,7 @@ import io.groundwork.controller.component.metrics.JmxAgent;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.JavaUnitBuilder;
+import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.controller.component.shared.service.UnitSandbox;
@@ -88,14 +90,8 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
 
     List<Resource> files = new ArrayList<>();
     files.add(WorkerProperties.file(planContext.inventory(), workers, worker, plugins));
-    files.add(
-        new File(
-            process.logConfigPath(),
-            process.logConfig(planContext.facts(worker.host())).content(),
-            "root",
-            NAME,
-            "0640",
-            false));
+    KafkaLogging logging = new KafkaLogging(process, worker.host(), worker.facts());
+    files.add(logging.file(NAME));
     if (agent != null) {
       String rules = Templates.render("kafkaconnect/jmx.yaml", agent);
       files.add(new File(agent.configPath(), rules, "root", "root", "0644", false));
@@ -113,9 +109,13 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
       directories.add(new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false));
       directories.add(new MirrorAdminJar(MirrorAdminJar.PATH));
     }
+    var levels =
+        logging.levelChange(
+            all -> new ConnectQuery.SetWorkerLevels(worker.endpoint(), all, Worker.REST_MILLIS));
     return new TarballService(NAME, release.version(), archive, unit)
         .sharingProgram(release.product())
         .data(List.of(Worker.DATA))
+        .logging(logging.log(), levels)
         .directories(directories)
         .configuration(files)
         .takingOver(worker.facts());
@@ -149,6 +149,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
             agent,
             process.withLanguage(worker.facts(), settings.jvmOptions()));
     arguments.addAll(List.of("-cp", classPath, MAIN, Worker.PROPERTIES));
+    LogFile log = LogFile.of(worker.host(), NAME, worker.facts());
     return new JavaUnitBuilder(NAME, NAME)
         .describedAs("Kafka Connect worker", "https://kafka.apache.org/documentation/#connect")
         .after(worker.host().has(Broker.NAME) ? List.of(Broker.UNIT) : List.of())
@@ -160,8 +161,9 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
             UnitSandbox.lines(
                 worker.facts(),
                 Worker.UNIT,
-                List.of(Worker.DATA),
+                log.writtenWith(List.of(Worker.DATA)),
                 JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
+        .logging(log, HostJdk.of(planContext, worker.host()).feature())
         .build(plugins.digests());
   }
 

@@ -80,6 +80,13 @@ public final class JavaUnitBuilder {
     return this;
   }
 
+  /** Adds what the log needs in this feature release of Java. Follows arguments and preparation. */
+  public JavaUnitBuilder logging(LogFile log, int java) {
+    this.arguments = Stream.concat(log.gcOptions(java).stream(), arguments.stream()).toList();
+    this.preparation = Stream.concat(preparation.stream(), log.unitLines().stream()).toList();
+    return this;
+  }
+
   public JavaUnitBuilder stopSeconds(int stopSeconds) {
     this.stopSeconds = stopSeconds;
     return this;

@@ -1,27 +1,35 @@
 package io.groundwork.controller.component.shared.service;
 
+import io.groundwork.agent.data.ServerLog;
+import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.PathState;
+import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Describes the log file that a service writes in addition to its journal.
  *
- * @param path absolute
  * @param megabytes size at which the file is rotated
- * @param kept how many rotated files are kept
+ * @param levels by logger, with {@link #ROOT}
  */
-public record LogFile(String path, int megabytes, int kept) {
+public record LogFile(
+    String directory, int megabytes, Map<String, String> levels, LogSettings settings) {
+  public static final String ROOT = "root";
 
+  private static final String NAME = "/server.log";
   private static final int USUAL_MEGABYTES = 50;
   private static final int SMALL_MEGABYTES = 10;
-  private static final int KEPT = 10;
 
   /** Hardened systems give /var/log 1 GiB. */
   private static final long SMALL_FILE_SYSTEM = 4L << 30;
@@ -34,49 +42,102 @@ public record LogFile(String path, int megabytes, int kept) {
       Pattern.compile(
           "(?s)Written by Groundwork.*\\b(" + USUAL_MEGABYTES + "|" + SMALL_MEGABYTES + ")MB");
 
-  public static String pathOf(String service) {
-    return "/var/log/" + service + "/server.log";
+  public static String pathOf(Host host, String service) {
+    return directoryOf(host, service) + NAME;
   }
 
-  /** Returns the logging configurations that a service may have. {@link #of} needs their facts. */
-  public static List<String> configurations(String service) {
+  public static String directoryOf(Host host, String service) {
+    String directory = LogSettings.of(host, service).directory();
+    return directory == null ? "/var/log/" + service : directory;
+  }
+
+  /** Returns the facts that a service's logging depends on. */
+  public static List<FactRequest<?>> requests(Host host, String service) {
+    List<FactRequest<?>> requests = PathState.of(configurations(service));
+    configurations(service).forEach(path -> requests.add(startedCopy(service, path)));
+    if (LogSettings.of(host, service).directory() != null) {
+      requests.addAll(UnitSandbox.requests(service + ".service", List.of(pathOf(host, service))));
+    }
+    return requests;
+  }
+
+  /** Returns the request for the configuration that is in force. */
+  public static WholeFile startedCopy(String service, String configuration) {
+    return new WholeFile(ServiceStartRecord.copyPath(service + ".service", configuration));
+  }
+
+  private static List<String> configurations(String service) {
     return CONFIGURATIONS.stream().map(name -> "/etc/" + service + "/" + name).toList();
   }
 
   /**
-   * Returns the log file of a service, in a size that fits its file system. An installed service
-   * keeps its size, because another one would restart it.
+   * Returns the log file of a service. The default size fits its file system; an installed service
+   * keeps it, because another one would restart it.
    */
-  public static LogFile of(String service, Facts facts) {
+  public static LogFile of(Host host, String service, Facts facts) {
+    LogSettings settings = LogSettings.of(host, service);
+    boolean isSmall =
+        mount(host, service, facts).filter(each -> each.size() < SMALL_FILE_SYSTEM).isPresent();
     int megabytes =
         configurations(service).stream()
             .flatMap(path -> facts.smallText(path).stream())
             .flatMap(text -> WRITTEN_SIZE.matcher(text).results())
             .map(size -> Integer.parseInt(size.group(1)))
             .findFirst()
-            .orElse(smallMount(service, facts).isPresent() ? SMALL_MEGABYTES : USUAL_MEGABYTES);
-    return new LogFile(pathOf(service), megabytes, KEPT);
+            .orElse(isSmall ? SMALL_MEGABYTES : USUAL_MEGABYTES);
+    Map<String, String> levels = new TreeMap<>(Map.of(ROOT, "INFO"));
+    settings.levels().forEach((logger, level) -> levels.put(logger, level.name()));
+    int size = settings.size() == null ? megabytes : settings.size().megabytes();
+    return new LogFile(directoryOf(host, service), size, levels, settings);
   }
 
-  /** Warns of services whose logs together can take more than half of a small file system. */
-  public static void check(HostCheck check, Facts facts, List<String> services) {
+  public String path() {
+    return directory + NAME;
+  }
+
+  /** Returns the names of the loggers that have a level, without the root. */
+  public List<String> loggers() {
+    return levels.keySet().stream().filter(logger -> !logger.equals(ROOT)).toList();
+  }
+
+  /** Returns the options for the GC log in a feature release of Java; none without that log. */
+  public List<String> gcOptions(int java) {
+    String options =
+        java > 8
+            ? "-Xlog:gc*:file=%s/gc.log:time,tags:filecount=%d,filesize=%dM"
+            : "-Xloggc:%s/gc.log -XX:+PrintGCDetails -XX:+PrintGCDateStamps -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=%d -XX:GCLogFileSize=%dM";
+    return settings.gc()
+        ? List.of(options.formatted(directory, settings.keep(), megabytes).split(" ", -1))
+        : List.of();
+  }
+
+  /** Returns the unit's line that names another directory to the data guard and the diagnosis. */
+  public List<String> unitLines() {
+    return settings.directory() == null ? List.of() : List.of(ServerLog.UNIT_LINE + path());
+  }
+
+  /** Returns the paths that the sandbox must leave writable. */
+  public List<String> writtenWith(List<String> data) {
+    return settings.directory() == null
+        ? data
+        : Stream.concat(data.stream(), Stream.of(path())).toList();
+  }
+
+  private long mostBytes() {
+    return (megabytes * (settings.keep() + 1L) * (settings.gc() ? 2 : 1)) << 20;
+  }
+
+  /** Warns of services whose logs together can take more than half of their file system. */
+  public static void check(HostCheck check, Host host, Facts facts) {
     Map<Facts.Mount, List<String>> byMount = new LinkedHashMap<>();
-    for (String service : services) {
-      smallMount(service, facts)
+    for (String service : LogSettings.on(host).keySet()) {
+      mount(host, service, facts)
           .ifPresent(
               mount -> byMount.computeIfAbsent(mount, key -> new ArrayList<>()).add(service));
     }
     byMount.forEach(
         (mount, sharing) -> {
-          long bytes =
-              sharing.stream().mapToLong(each -> of(each, facts).megabytes() * (KEPT + 1L)).sum()
-                  << 20;
-          List<String> large =
-              sharing.stream()
-                  .filter(each -> of(each, facts).megabytes() == USUAL_MEGABYTES)
-                  .flatMap(each -> configurations(each).stream())
-                  .filter(facts::exists)
-                  .toList();
+          long bytes = sharing.stream().mapToLong(each -> of(host, each, facts).mostBytes()).sum();
           if (bytes > mount.size() / 2) {
             check.warning(
                 "the logs of %s can grow to %s, and %s has %s"
@@ -85,19 +146,13 @@ public record LogFile(String path, int megabytes, int kept) {
                         PathFileSystem.megabytes(bytes),
                         mount.path(),
                         PathFileSystem.megabytes(mount.size())),
-                "the system's own logs may find no room",
-                "Enlarge the file system."
-                    + (large.isEmpty()
-                        ? ""
-                        : " Or delete "
-                            + String.join(", ", large)
-                            + " and run install: its rolling restart sets a fifth of the size."));
+                "other files may find no room",
+                "Lower logging.size or logging.keep, set logging.directory, or enlarge the file system.");
           }
         });
   }
 
-  private static Optional<Facts.Mount> smallMount(String service, Facts facts) {
-    return PathFileSystem.findMount(facts, pathOf(service))
-        .filter(mount -> mount.size() > 0 && mount.size() < SMALL_FILE_SYSTEM);
+  private static Optional<Facts.Mount> mount(Host host, String service, Facts facts) {
+    return PathFileSystem.findMount(facts, pathOf(host, service)).filter(mount -> mount.size() > 0);
   }
 }

@@ -176,9 +176,12 @@ public record ServiceUnit(
     return new Unit(name(), content());
   }
 
-  /** Returns the resource for the running service. */
-  public Service service() {
-    List<String> readOnce = all().stream().filter(path -> !StartedFiles.isReloaded(path)).toList();
+  /** Returns the resource for the running service, which needs no restart for the given files. */
+  public Service service(List<String> setAtRunTime) {
+    List<String> readOnce =
+        all().stream()
+            .filter(path -> !StartedFiles.isReloaded(path) && !setAtRunTime.contains(path))
+            .toList();
     return new Service(name(), readOnce, record(), MARKER + "=" + marker);
   }
 

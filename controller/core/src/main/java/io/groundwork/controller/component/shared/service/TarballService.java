@@ -3,6 +3,7 @@ package io.groundwork.controller.component.shared.service;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Group;
+import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Takeover;
@@ -16,9 +17,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,8 @@ public final class TarballService {
   private final ArchiveFile archive;
   private final ServiceUnit unit;
   private String product;
+  private @Nullable LogFile log;
+  private @Nullable KafkaLogLevels levels;
   private List<String> dataDirectories = List.of();
   private List<String> otherData = List.of();
   private List<Resource> directories = List.of();
@@ -80,6 +85,13 @@ public final class TarballService {
   /** Sets the files that the service reads. */
   public TarballService configuration(List<Resource> resources) {
     configuration = resources;
+    return this;
+  }
+
+  /** Sets the log of a Java service, and the change that takes the place of a restart for it. */
+  public TarballService logging(LogFile log, @Nullable KafkaLogLevels levels) {
+    this.log = log;
+    this.levels = levels;
     return this;
   }
 
@@ -173,8 +185,8 @@ public final class TarballService {
       resources.add(new Directory("/etc/" + name, "root", "root", "0755", false));
     }
     dataDirectories.forEach(d -> resources.add(new Directory(d, user, user, "0750", true)));
-    if (unit.isJava()) {
-      resources.add(new Directory("/var/log/" + name, user, user, "0750", false));
+    if (log != null) {
+      resources.add(new Directory(log.directory(), user, user, "0750", false));
       resources.add(new Directory(unit.tmp(), user, user, "0750", false));
     }
     resources.add(new Directory(unit.record(), "root", "root", "0700", false));
@@ -206,7 +218,9 @@ public final class TarballService {
         .filter(member -> member.unit().equals(unit.name()))
         .findFirst()
         .map(
-            member -> new Takeover(member.target(), unit.user(), own, files, LogFile.pathOf(name)));
+            member ->
+                new Takeover(
+                    member.target(), unit.user(), own, files, Objects.requireNonNull(log).path()));
   }
 
   private List<Resource> unpack() {
@@ -228,7 +242,8 @@ public final class TarballService {
   /** Returns the running service, after the storage that it needs to start. */
   public List<Resource> start() {
     List<Resource> resources = new ArrayList<>(storage);
-    resources.add(unit.service());
+    resources.add(
+        unit.service(levels == null ? List.of() : List.of(levels.configuration().path())));
     if (isPending()) {
       resources.add(new Takeover.Confirmed(unit.name()));
     }
@@ -239,6 +254,7 @@ public final class TarballService {
     List<Resource> resources = new ArrayList<>();
     resources.add(new Link("/opt/" + product + "/current", version));
     resources.addAll(completion);
+    Stream.ofNullable(levels).forEach(resources::add);
     return resources;
   }
 }

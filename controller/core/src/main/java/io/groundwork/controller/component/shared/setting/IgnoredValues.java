@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.shared.setting;
 
-import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class IgnoredValues {
             "'"
                 + variable.group()
                 + "' has no effect: Groundwork's logging configuration does not read it",
-            "remove it; the log is in " + LogFile.pathOf(service) + " and in the journal")
+            "remove it; " + service + ".logging sets the directory, levels and sizes")
         : placeholder(option);
   }
 

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.Launch;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
+import io.groundwork.controller.component.kafka.process.KafkaLogging;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
@@ -22,6 +23,7 @@ import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.metrics.JmxAgent;
 import io.groundwork.controller.component.security.EnsembleCertificates;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.service.LoginPath;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
@@ -71,11 +73,14 @@ public record BrokerService(
     KafkaProcess process =
         KafkaProcess.ofBroker(broker.settings().version(), planContext.facts(broker.host()));
     ArchiveFile archive = planContext.archive(broker.settings().archive());
+    KafkaLogging logging =
+        new KafkaLogging(process, broker.host(), planContext.facts(broker.host()));
     return new TarballService(
             NAME, broker.settings().version(), archive, unit(broker, process, protocol, archive))
         .data(MetadataDirectory.planned(broker.settings(), planContext.facts(broker.host())))
         .otherData(controllerData(broker.host()))
         .configuration(files(broker, process, protocol))
+        .logging(logging.log(), logging.levelChange(brokers.servers(), broker.id()))
         .storage(storage(broker))
         .completion(List.of(LoginPath.of(ProgramDirectory.of(planContext, broker.host(), NAME))))
         .takingOver(planContext.facts(broker.host()));
@@ -139,6 +144,7 @@ public record BrokerService(
     BrokerLogins logins = new BrokerLogins(planContext, broker);
     options.addAll(logins.jvmOptions());
     KafkaSettings settings = broker.settings();
+    LogFile log = LogFile.of(broker.host(), NAME, planContext.facts(broker.host()));
     return process
         .unit("Kafka broker " + broker.id(), jdk, PROPERTIES, agent)
         .after(after())
@@ -158,10 +164,11 @@ public record BrokerService(
             UnitSandbox.lines(
                 planContext.facts(broker.host()),
                 Broker.UNIT,
-                settings.logDirs(),
+                log.writtenWith(settings.logDirs()),
                 JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
         .preparation(process.preparation(planContext, broker.host(), broker.listeners()))
         .reading(broker.keptFiles())
+        .logging(log, jdk.feature())
         .stopSeconds(settings.combined() ? COMBINED_STOP_SECONDS : STOP_SECONDS)
         .build(List.of(jdk.identity(), archive.digest()));
   }

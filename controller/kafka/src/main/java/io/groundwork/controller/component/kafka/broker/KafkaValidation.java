@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafka.topics.TopicValidation;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.IgnoredValues;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.component.shared.setting.MemberIds;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -42,6 +43,7 @@ public final class KafkaValidation {
     settings.check(
         h -> BrokerHeap.check(of(h).heap(), of(h).properties(), of(h).adopted()), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
+    LogRules.validate(inventory, settings, Broker.NAME);
     IgnoredValues.check(settings, Broker.NAME, h -> of(h).properties(), h -> of(h).jvmOptions());
     ListenerValidation.check(inventory, settings);
     AdvertisedNames.validate(inventory, problems);

@@ -146,6 +146,7 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
         listener == null ? 0 : listener.bound().port(),
         kafka.heap(),
         kafka.jvmOptions(),
+        kafka.logging(),
         kafka.properties().getOrDefault(RunningProcess.METADATA_DIR, first),
         kafka.properties(),
         kafka.id());

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.cluster;
 import static io.groundwork.inventory.OnChange.Effect.REFUSED;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Heap;
@@ -32,6 +33,7 @@ public record KafkaControllerSettings(
             of = "kafka-controller",
             note = "An option that Java does not know stops the run at the first member.")
         List<String> jvmOptions,
+    @Setting(doc = LogSettings.DOC, value = "{}") LogSettings logging,
     @Setting(doc = "Directory for the cluster's metadata.", value = "/var/lib/kafka-controller")
         @OnChange(
             value = RESTART,
@@ -55,4 +57,5 @@ public record KafkaControllerSettings(
             numberedFrom = 3000,
             min = 0)
         @OnChange(value = REFUSED, note = "Also with a new directory.")
-        @Nullable Integer id) {}
+        @Nullable Integer id)
+    implements LogSettings.LoggedService {}

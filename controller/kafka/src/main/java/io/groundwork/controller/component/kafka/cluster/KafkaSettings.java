@@ -6,6 +6,7 @@ import static io.groundwork.inventory.OnChange.Effect.REFUSED;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
 import io.groundwork.controller.component.DownloadPlace;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
@@ -48,6 +49,7 @@ public record KafkaSettings(
             of = "kafka",
             note = "An option that Java does not know stops the run at the first member.")
         List<String> jvmOptions,
+    @Setting(doc = LogSettings.DOC, value = "{}") LogSettings logging,
     @Setting(doc = "Port for clients and other brokers.", value = "9092")
         @OnChange(
             value = RESTART,
@@ -177,7 +179,8 @@ public record KafkaSettings(
             numberedFrom = 0,
             min = 0)
         @OnChange(value = REFUSED, note = "Also with new directories.")
-        @Nullable Integer id) {
+        @Nullable Integer id)
+    implements LogSettings.LoggedService {
 
   public static final String RACK = "broker.rack";
 

@@ -19,6 +19,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.CertificatesInUse;
+import io.groundwork.controller.component.kafka.process.KafkaLogging;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
@@ -28,6 +29,7 @@ import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.security.EnsembleCertificates;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.KeptFiles;
+import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.service.LoginPath;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.ServiceUnit;
@@ -121,11 +123,16 @@ public final class ControllerPhases {
     KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
     KafkaProcess process = new KafkaProcess(NAME, kafka.version());
     ArchiveFile archive = planContext.archive(kafka.archive());
+    KafkaLogging logging = new KafkaLogging(process, host, planContext.facts(host));
+    // Static voters may have features with which they answer no admin client.
+    var levels =
+        controllers.isStatic() ? null : logging.levelChange(controllers.servers(), controller.id());
     return new TarballService(NAME, kafka.version(), archive, unit(controller, process, archive))
         .sharingProgram(Broker.NAME)
         .data(
             MetadataDirectory.planned(controller.settings(), planContext.facts(controller.host())))
         .otherData(host.has(Broker.NAME) ? kafka.logDirs() : List.of())
+        .logging(logging.log(), levels)
         .directories(storageFormat.records())
         .configuration(files(controller, process))
         .storage(List.of(storageFormat.storage(planContext, controller, PROPERTIES)))
@@ -175,6 +182,7 @@ public final class ControllerPhases {
     KafkaControllerSettings settings = controller.settings();
     KeptFiles.Access kept = ControllerTakeover.keptFiles(planContext, controller.host());
     String classPath = Plugins.classPath(planContext, controller.host());
+    LogFile log = LogFile.of(controller.host(), NAME, planContext.facts(controller.host()));
     return process
         .unit("Kafka controller " + controller.id(), jdk, PROPERTIES, agent)
         .after(migrates() ? List.of(ZooKeeper.UNIT) : List.of())
@@ -192,10 +200,11 @@ public final class ControllerPhases {
             UnitSandbox.lines(
                 planContext.facts(controller.host()),
                 Controllers.UNIT,
-                data,
+                log.writtenWith(data),
                 JvmOptions.withValuesOf(settings.properties(), settings.jvmOptions())))
         .preparation(process.preparation(planContext, controller.host(), controller.listeners()))
         .reading(kept)
+        .logging(log, jdk.feature())
         .build(List.of(jdk.identity(), archive.digest()));
   }
 }

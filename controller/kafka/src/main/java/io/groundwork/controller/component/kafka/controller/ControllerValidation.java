@@ -9,6 +9,7 @@ import io.groundwork.controller.component.kafka.process.KafkaProperties;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.IgnoredValues;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.shared.setting.SettingRules;
@@ -47,6 +48,7 @@ public final class ControllerValidation {
     SettingProblems settings = new SettingProblems(inventory, problems, Controllers.NAME);
     settings.check(h -> SettingRules.heap(of(h).heap(), LEAST_HEAP), "heap");
     settings.check(h -> JvmOptions.check(of(h).jvmOptions(), inventory), "jvm_options");
+    LogRules.validate(inventory, settings, Controllers.NAME);
     IgnoredValues.check(
         settings, Controllers.NAME, h -> of(h).properties(), h -> of(h).jvmOptions());
     settings.check(h -> SettingRules.directory(of(h).dataDir()), "data_dir");

@@ -153,8 +153,8 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
   }
 
   private List<Entry> log(String host, List<String> texts) {
-    var query =
-        new ServiceQuery.Log(LogFile.pathOf(Broker.NAME), texts, LOG_MEGABYTES, QUERY_MILLIS);
+    String file = LogFile.pathOf(brokers.brokerOn(host).host(), Broker.NAME);
+    var query = new ServiceQuery.Log(file, texts, LOG_MEGABYTES, QUERY_MILLIS);
     return nodeQueries.ask(host, query).mapOrElse(LogEntries::all, List.of());
   }
 

@@ -80,7 +80,10 @@ public record LogCleaners(NodeQueries nodeQueries) {
   private Stream<Finding> uncleanable(Broker broker) {
     var query =
         new ServiceQuery.Log(
-            LogFile.pathOf(Broker.NAME), List.of(GIVEN_UP), LOG_MEGABYTES, QUERY_MILLIS);
+            LogFile.pathOf(broker.host(), Broker.NAME),
+            List.of(GIVEN_UP),
+            LOG_MEGABYTES,
+            QUERY_MILLIS);
     QueryResult<LogEntries> entries = nodeQueries.ask(broker.name(), query);
     if (!entries.isAnswered()) {
       return Stream.of(unread(broker, "log", entries.why()));

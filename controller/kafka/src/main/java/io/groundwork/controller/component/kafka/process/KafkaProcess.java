@@ -5,7 +5,6 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -17,7 +16,6 @@ import io.groundwork.controller.component.security.HostIdentity;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.component.shared.service.JavaUnitBuilder;
-import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Heap;
@@ -63,20 +61,13 @@ public record KafkaProcess(String service, Version version, String tmp) {
         : new KafkaProcess(Broker.NAME, version, "/opt/groundwork-cache/kafka");
   }
 
-  private boolean usesLog4j2() {
+  boolean usesLog4j2() {
     return KafkaSettings.isKafka4(version);
   }
 
   /** Returns the path of the logging configuration. */
   public String logConfigPath() {
     return "/etc/" + service + (usesLog4j2() ? "/log4j2.yaml" : "/log4j.properties");
-  }
-
-  /** Returns the logging configuration. */
-  public File logConfig(Facts facts) {
-    String template = usesLog4j2() ? "kafka/log4j2.yaml" : "kafka/log4j.properties";
-    String text = Templates.render(template, LogFile.of(service, facts));
-    return new File(logConfigPath(), text, "root", Broker.NAME, "0640", false);
   }
 
   /** Returns the files that the process reads, besides its unit. */
@@ -89,7 +80,8 @@ public record KafkaProcess(String service, Version version, String tmp) {
   /** Returns the files of {@link #inputs}, and the certificates of the host. */
   public List<Resource> files(
       PlanContext planContext, Host host, File properties, @Nullable JmxAgent agent) {
-    List<Resource> files = new ArrayList<>(List.of(properties, logConfig(planContext.facts(host))));
+    File logging = new KafkaLogging(this, host, planContext.facts(host)).file(Broker.NAME);
+    List<Resource> files = new ArrayList<>(List.of(properties, logging));
     if (agent != null) {
       files.add(agent.config());
     }

@@ -1,0 +1,80 @@
+package io.groundwork.controller.component.shared.setting;
+
+import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
+import io.groundwork.controller.component.shared.service.LogFile;
+import io.groundwork.controller.component.shared.service.LogSettings;
+import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the setting {@code logging}. Its directory is given to the service's user. */
+public final class LogRules {
+  private static final Pattern SYSTEM =
+      Pattern.compile(
+          "/(home|mnt|opt|srv|tmp|usr|usr/local|var|var/(cache|lib|log|tmp))|/(boot|dev|etc|proc|root|run|sys|var/lib/groundwork|opt/(jdk|kafka|kafka-connect|zookeeper)/(current|\\d[^/]*))(/.*)?");
+
+  private LogRules() {}
+
+  public static void validate(Inventory inventory, SettingProblems settings, String service) {
+    settings.check(host -> loggers(LogSettings.of(host, service)), "logging", "levels");
+    settings.check(host -> directory(inventory, host, service), "logging", "directory");
+  }
+
+  private static @Nullable Violation loggers(LogSettings log) {
+    return log.levels().keySet().stream()
+        .filter(name -> !name.matches("(?!log4j\\.|rootLogger$|ROOT$)[a-zA-Z][\\w$.-]*[\\w$]"))
+        .map(name -> new Violation(name + " is not a logger", "write root, a package or a class"))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static @Nullable Violation directory(Inventory inventory, Host host, String service) {
+    String path = LogSettings.of(host, service).directory();
+    if (path == null) {
+      return null;
+    }
+    String hint = "use a directory for these logs alone, such as /data/log/" + service;
+    if (SYSTEM.matcher(path).matches()) {
+      return new Violation(path + " belongs to the system or to a program", hint);
+    }
+    for (MemberComponent member : MemberComponent.ALL) {
+      String name = member.schema().name();
+      if (!host.has(name)) {
+        continue;
+      }
+      List<String> used = new ArrayList<>(member.requirements(inventory, host).dataDirectories());
+      if (!name.equals(service)) {
+        used.add(LogFile.directoryOf(host, name));
+      }
+      for (String other : used) {
+        if (PathFileSystem.isWithin(path, other) || PathFileSystem.isWithin(other, path)) {
+          return new Violation(path + " overlaps " + other + " of " + name, hint);
+        }
+      }
+    }
+    return SettingRules.directory(path);
+  }
+
+  /** Refuses a directory with the files of another user. Several services run as kafka. */
+  public static void preflight(HostCheck check, Facts facts, String service, String path) {
+    FileFact found = facts.file(path);
+    if (found != null
+        && !List.of(service, "kafka").contains(found.owner())
+        && !found.entries().stream()
+            .allMatch(name -> name.matches("(server|gc)\\.log.*|lost\\+found"))) {
+      check.error(
+          path + " has other files than the logs of " + service,
+          "their owner would lose access to the directory",
+          "Set %s.logging.directory to a new one, such as %s/%s."
+              .formatted(service, path, service));
+    }
+  }
+}

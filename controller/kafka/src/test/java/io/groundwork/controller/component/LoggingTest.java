@@ -1,0 +1,107 @@
+package io.groundwork.controller.component;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.resource.KafkaLogLevels;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks what the setting {@code logging} writes, restarts and refuses. */
+class LoggingTest {
+  private static PlanContextBuilder cluster(int kafka) {
+    return kafka == 4 ? PlanContextBuilder.kafka4() : PlanContextBuilder.threeNodes();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, kafka, log4j2.yaml, 'max: 4'",
+    "4, kafka-controller, log4j2.yaml, 'max: 4'",
+    "3, kafka, log4j.properties, Index=4",
+    "3, zookeeper, logback.xml, <maxIndex>4<"
+  })
+  void theValuesReachTheConfigurationAndTheUnit(
+      int kafka, String service, String file, String kept) {
+    PlanContextBuilder cluster =
+        cluster(kafka)
+            .set(
+                "/components/" + service + "/logging",
+                "{levels: {root: ERROR, aa.b: debug}, size: 1g, keep: 4, directory: /home/log/, gc: true}");
+    assertThat(cluster.file("/etc/" + service + "/" + file, service, "node1").content())
+        .contains("/home/log/server.log", "1024MB", kept, "ERROR")
+        .containsPattern("aa.b\\W+(level\\W+)?DEBUG")
+        .doesNotContain("INFO");
+    assertThat(cluster.resources(service, "node1"))
+        .map(Resource::id)
+        .contains("directory /home/log");
+    assertThat(cluster.resource(Unit.class, service, "node1").content())
+        .contains(
+            "file=/home/log/gc.log:time,tags:filecount=4,filesize=1024M",
+            "\nEnvironment=SERVER_LOG=/home/log/server.log\n")
+        .doesNotContain("ProtectHome");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+   {} | {levels: {aa.b: DEBUG}} | {aa.b=DEBUG}
+   {levels: {aa: ERROR, aa.b: DEBUG}} | {levels: {aa: ERROR}} | {aa.b=ERROR}
+   {levels: {aa: OFF}} | {} | {aa=INFO}
+   {levels: {kafka.request.logger: TRACE}} | {} | {kafka.request.logger=WARN}
+   {} | {levels: {root: ERROR}} | {=ERROR, kafka.network.RequestChannel$=WARN, kafka.request.logger=WARN}
+   {} | {levels: {aa: OFF}} |
+   {} | {levels: {aa: DEBUG}, keep: 3} |
+   {levels: {aa: DEBUG}} | {levels: {aa: DEBUG}} |
+   """)
+  void onlyAnEditOfLevelsIsSetAtRunTime(String before, String after, String set) {
+    for (int kafka : List.of(3, 4)) {
+      String path = kafka == 4 ? "/etc/kafka/log4j2.yaml" : "/etc/kafka/log4j.properties";
+      PlanContextBuilder cluster = cluster(kafka).set("/components/kafka/logging", before);
+      cluster
+          .facts("node1")
+          .file(
+              ServiceStartRecord.copyPath("kafka.service", path),
+              cluster.file(path, "kafka", "node1").content());
+      cluster.set("/components/kafka/logging", after);
+      assertThat(cluster.resources("kafka", "node1"))
+          .filteredOn(KafkaLogLevels.class::isInstance)
+          .map(
+              each ->
+                  ((KafkaQuery.SetLogLevels) ((KafkaLogLevels) each).change()).levels().toString())
+          .isEqualTo(Stream.ofNullable(set).toList());
+      assertThat(cluster.resource(Service.class, "kafka", "node1").inputs().contains(path))
+          .isEqualTo(set == null);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+   kafka | directory: /var/log | belongs to the system
+   kafka | directory: /opt/kafka/current/logs | belongs to the system
+   kafka | directory: /var/lib/kafka/logs | overlaps /var/lib/kafka of kafka
+   kafka | directory: /var/log/zookeeper | overlaps /var/log/zookeeper of zookeeper
+   kafka | directory: logs | absolute path
+   kafka | levels: {log4j.logger.kafka: INFO} | is not a logger
+   zookeeper | keep: 21 | at most 20
+   """)
+  void valuesThatCannotWorkAreRefused(String service, String value, String message) {
+    assertThat(
+            cluster(3)
+                .set("/components/" + service + "/logging", "{" + value + "}")
+                .validate(service)
+                .messagesWithHint())
+        .anyMatch(each -> each.contains(message));
+  }
+}
