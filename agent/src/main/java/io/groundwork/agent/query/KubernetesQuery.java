@@ -28,7 +28,9 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
     }
   }
 
-  /** Lists the existing objects of the manifests in a directory, in the form of {@link Objects}. */
+  /**
+   * Lists the objects of a directory's manifests like {@link Objects}; their List has a row, too.
+   */
   record ObjectsOfFiles(String directory, List<String> columns, int timeoutMillis)
       implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 

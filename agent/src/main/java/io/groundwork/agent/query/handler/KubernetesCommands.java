@@ -128,19 +128,19 @@ final class KubernetesCommands {
     if (!query.selector().isEmpty()) {
       argv.add("--selector=" + query.selector());
     }
-    argv.add(table(query.columns()));
+    argv.add("--output=jsonpath={range .items[*]}" + row(query.columns()) + "{end}");
     return argv;
   }
 
+  /** kubectl returns a single object without a list around it. */
   private static List<String> list(KubernetesQuery.ObjectsOfFiles query) {
-    return Kubectl.command(
-        "get", "--filename=" + query.directory(), "--ignore-not-found", table(query.columns()));
+    String output =
+        "--output=jsonpath=%1$s{range .items[*]}%1$s{end}".formatted(row(query.columns()));
+    return Kubectl.command("get", "--filename=" + query.directory(), "--ignore-not-found", output);
   }
 
-  private static String table(List<String> columns) {
-    return "--output=jsonpath={range .items[*]}{"
-        + String.join("}{\"\\t\"}{", columns)
-        + "}{\"\\n\"}{end}";
+  private static String row(List<String> columns) {
+    return "{" + String.join("}{\"\\t\"}{", columns) + "}{\"\\n\"}";
   }
 
   private Answer rolledOut(Duration limit, KubernetesQuery.RolledOut query) throws IOException {

@@ -41,7 +41,6 @@ import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
 import io.groundwork.controller.component.kubeadm.node.Registries;
-import io.groundwork.controller.component.kubernetes.UserManifests;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.inventory.Host;

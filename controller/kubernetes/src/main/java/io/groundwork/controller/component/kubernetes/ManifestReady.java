@@ -81,7 +81,7 @@ record ManifestReady(
                 .lines()
                 .flatMap(line -> problem(List.of(line.split("\t", -1)), nodeQueries).stream())
                 .findFirst()
-                .orElseGet(() -> new Verdict.Pass("objects: " + table.text().lines().count())));
+                .orElse(new Verdict.Pass("no workload or Job is pending")));
   }
 
   private Optional<Verdict> problem(List<String> row, NodeQueries nodeQueries) {
