@@ -33,7 +33,8 @@ clusters:
         components/baseline/sysctl: {vm.swappiness: 1}
         components/baseline/transparent_hugepage: never
         components/baseline/limits: {nofile: 9000}
-        components/baseline/disks: [{device: /dev/vdb, mount: /data, fs: xfs}]
+        components/baseline/disks: [{device: /dev/vdb, mount: /data, fs: ext4, options: [nodev]}]
+        components/baseline/mounts: [{from: "nas:/team", path: /mnt/team, options: [ro]}]
         components/baseline/repositories: [{name: own, url: "file:///repo", key: "file:///key", suites: [stable], components: [main]}]
         components/baseline/proxy: http://proxy:3128
         components/baseline/packages: [tcpdump]

@@ -1,7 +1,7 @@
 # What no step generates, by reason. A name that ends with .* covers all settings below it.
 settings:
   No world has Kubernetes or NFS, which need other hosts and other clients:
-    [kubeadm.*, kubernetes-kafka.*, kubernetes-zookeeper.*, kubernetes-storage.*, kafka-console.*, pulsar.*, nfs.*]
+    [kubeadm.*, kubernetes-kafka.*, kubernetes-zookeeper.*, kubernetes-storage.*, kafka-console.*, pulsar.*, nfs.*, baseline.mounts.*]
   They choose how Groundwork reaches a host, and leave nothing in the cluster:
     [ssh.*, sudo.*, agent.*]
   They are other ways to write the values of other settings:

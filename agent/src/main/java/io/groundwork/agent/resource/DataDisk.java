@@ -19,22 +19,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk for data. A blank device is formatted with xfs and mounted by its UUID with noatime, now
- * and at every boot (by a line in /etc/fstab). If the disk is missing, the system still boots, but
- * services that need it do not start. A device with any content is never formatted. The UUID is
- * chosen before formatting, so that the next run recognizes a file system that a killed run has
- * made.
+ * A disk for data. A blank device is formatted and mounted by its UUID, now and at every boot (by a
+ * line in /etc/fstab). If the disk is missing, the system still boots, but services that need it do
+ * not start. A device with any content is never formatted. The UUID is chosen before formatting, so
+ * that the next run recognizes a file system that a killed run has made.
  *
  * @param device a path such as /dev/vdb
  * @param path the mount point
  * @param uuid UUID of the file system
+ * @param type xfs or ext4
+ * @param options null to keep those in /etc/fstab; a new line then gets noatime
  */
-public record DataDisk(String device, String path, String uuid) implements Resource {
-  /** The package that contains mkfs.xfs. It has the same name in all distributions. */
-  public static final String TOOLS = "xfsprogs";
-
+public record DataDisk(
+    String device, String path, String uuid, String type, @Nullable String options)
+    implements Resource {
   static final String FSTAB = "/etc/fstab";
   private static final int MOST = 4 << 20;
+
+  /** Returns the package with mkfs for a type. It has the same name in all distributions. */
+  public static String tools(String type) {
+    return type.equals("xfs") ? "xfsprogs" : "e2fsprogs";
+  }
 
   @Override
   public String id() {
@@ -59,13 +64,14 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     Drift.Collector drift = new Drift.Collector();
     if (disk == null) {
       requireBlank(node, source);
-      drift.add(Difference.described("file system", "none on %s", "xfs %2$s", device, uuid));
+      drift.add(Difference.described("file system", "none on %s", type + " %2$s", device, uuid));
     }
     boolean mounted = disk != null && disk.mounts().contains(path);
     if (!mounted) {
       requireEmpty(node, path);
     }
-    return drift
+    return new DiskMount(path, options)
+        .compareOptions(node, drift)
         .compare("fstab", source == null ? "" : source, wanted)
         .compare("mounted", mounted ? path : "", path)
         .drift();
@@ -76,14 +82,24 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     // Observe again immediately before formatting, since this check alone protects existing data.
     Drift now = observe(node);
     if (now.has("file system")) {
-      CheckedCommand.run(node, List.of("mkfs.xfs", "-q", "-m", "uuid=" + uuid, device));
+      CheckedCommand.run(
+          node,
+          type.equals("xfs")
+              ? List.of("mkfs.xfs", "-q", "-m", "uuid=" + uuid, device)
+              : List.of("mkfs.ext4", "-q", "-F", "-U", uuid, device));
     }
-    makeMountPoint(node, path);
-    if (now.has("fstab")) {
-      addToFstab(node, "UUID=" + uuid, path, "xfs", FstabMounts.OPTIONS);
-    }
+    String source = "UUID=" + uuid;
+    String fstab =
+        now.has("fstab")
+            ? FstabMounts.with(fstab(node), source, path, type, FstabMounts.OPTIONS)
+            : fstab(node);
+    new DiskMount(path, options).apply(node, now, source, fstab);
     if (now.has("mounted")) {
-      CheckedCommand.run(node, List.of("mount", path));
+      // Kafka and kubeadm refuse a data directory that has it. fsck creates it when it needs it.
+      if (type.equals("ext4") && node.isDirectory(path + "/lost+found")) {
+        CheckedCommand.run(
+            node, List.of("rmdir", "--ignore-fail-on-non-empty", path + "/lost+found"));
+      }
       SeLinuxLabels.restore(node, path);
     }
   }
@@ -95,10 +111,11 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
   }
 
-  static void addToFstab(Node node, String source, String path, String type, String options)
-      throws IOException {
+  static void writeFstab(Node node, String text) throws IOException {
+    if (text.equals(fstab(node))) {
+      return;
+    }
     PathStatus seen = node.stat(FSTAB);
-    String text = FstabMounts.with(fstab(node), source, path, type, options);
     int mode = seen == null ? 0644 : seen.mode();
     node.write(FSTAB, text.getBytes(StandardCharsets.UTF_8), 0, 0, mode);
     Systemctl.reload(node);
@@ -153,7 +170,7 @@ public record DataDisk(String device, String path, String uuid) implements Resou
     }
     if (!DataOwner.isEmpty(node, path)) {
       throw new IOException(
-          path + " is not empty, and a disk mounted there would hide its files; move them away");
+          path + " is not empty, and a mount there would hide its files; move them away");
     }
   }
 

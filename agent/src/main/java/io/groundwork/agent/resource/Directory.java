@@ -16,7 +16,6 @@ import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.resource.takeover.DataOwner;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -164,10 +163,7 @@ public record Directory(
   }
 
   static boolean isMount(NodeView node, String path) throws IOException {
-    if (node.stat(MOUNTS) == null) {
-      return false;
-    }
-    String table = new String(node.read(MOUNTS, MOST), StandardCharsets.UTF_8);
+    String table = node.textIfPresent(MOUNTS, MOST);
     String written = path.replace("\\", "\\134").replace(" ", "\\040");
     return table.lines().anyMatch(line -> line.contains(" " + written + " "));
   }

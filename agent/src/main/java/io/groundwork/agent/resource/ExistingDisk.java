@@ -5,12 +5,12 @@ import io.groundwork.agent.node.DiskContent;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.drift.Drift;
-import io.groundwork.agent.resource.system.CheckedCommand;
 import io.groundwork.agent.resource.system.FstabMounts;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file system that exists already, mounted now and at every boot. It may lie on a disk, a
@@ -20,12 +20,10 @@ import java.util.stream.Stream;
  * @param source UUID=... or LABEL=...
  * @param path the mount point
  * @param options for a new line in /etc/fstab
+ * @param required options that replace those of any line; null for none
  */
-public record ExistingDisk(String source, String path, String options) implements Resource {
-  public ExistingDisk(String source, String path) {
-    this(source, path, FstabMounts.OPTIONS);
-  }
-
+public record ExistingDisk(String source, String path, String options, @Nullable String required)
+    implements Resource {
   /** Says why the file system cannot be mounted. */
   public static final class Obstacle extends IOException {
     private static final long serialVersionUID = 1L;
@@ -59,7 +57,8 @@ public record ExistingDisk(String source, String path, String options) implement
     if (!mounted) {
       DataDisk.requireEmpty(node, path);
     }
-    return new Drift.Collector()
+    return new DiskMount(path, required)
+        .compareOptions(node, new Drift.Collector())
         .compare("fstab", found.bootMounts().contains(path) ? source : "", source)
         .compare("mounted", mounted ? path : "", path)
         .drift();
@@ -68,14 +67,12 @@ public record ExistingDisk(String source, String path, String options) implement
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     DiskContent found = find(node.diskContents(), DataDisk.fstab(node));
-    DataDisk.makeMountPoint(node, path);
-    if (!found.bootMounts().contains(path)) {
-      String name = source.startsWith("UUID=") ? "UUID=" + found.uuid() : source;
-      DataDisk.addToFstab(node, name, path, found.type(), options);
-    }
-    if (!found.mounts().contains(path)) {
-      CheckedCommand.run(node, List.of("mount", path));
-    }
+    String name = source.startsWith("UUID=") ? "UUID=" + found.uuid() : source;
+    String fstab =
+        drift.has("fstab")
+            ? FstabMounts.with(DataDisk.fstab(node), name, path, found.type(), options)
+            : DataDisk.fstab(node);
+    new DiskMount(path, required).apply(node, drift, found.device(), fstab);
   }
 
   /**

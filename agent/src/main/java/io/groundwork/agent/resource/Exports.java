@@ -43,7 +43,7 @@ public record Exports(List<Export> exports, boolean live) implements Resource {
   /**
    * An exported directory and the clients that may mount it.
    *
-   * @param path absolute, without blanks
+   * @param path absolute
    * @param client an address, a network, a name, or *
    * @param options as in exports(5)
    */
@@ -53,7 +53,7 @@ public record Exports(List<Export> exports, boolean live) implements Resource {
     }
 
     String line() {
-      return path + " " + client + "(" + String.join(",", options) + ")";
+      return path.replace(" ", "\\040") + " " + client + "(" + String.join(",", options) + ")";
     }
   }
 

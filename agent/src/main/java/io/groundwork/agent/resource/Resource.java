@@ -37,6 +37,7 @@ public sealed interface Resource
         ZooKeeperMembership,
         ExistingDisk,
         Exports,
+        NfsMountTable,
         NfsThreads,
         File,
         Firewall,

@@ -93,8 +93,9 @@ gone_directory() {
 # The option mountpoint does the same for a disk that is not mounted, and ends with its mount.
 withhold() {
   present=$(mounted TARGET "$mount")
+  escaped=$(printf '%s\n' "$path" | sed 's/ /\\040/g')
   lines=$(printf '%s\n' "$lines" | while IFS= read -r line; do
-    case $line in "$path "*) ;; *) printf '%s\n' "$line" && continue ;; esac
+    case $line in "$escaped "*) ;; *) printf '%s\n' "$line" && continue ;; esac
     case $present:$line in :*mountpoint=*) ;; *) printf '# data gone: ' ;; esac
     printf '%s\n' "$line"
   done)

@@ -265,10 +265,14 @@ class DataGuardTest {
             "00000000000000000010.timeindex");
   }
 
-  @Test
-  void onlyTheExportThatIsGoneIsWithheldUntilItIsBack() throws Exception {
-    String other = data + "2 a(rw)\n";
-    String own = data + " a(rw)\n" + data + " *(ro)\n";
+  @ParameterizedTest
+  @CsvSource({"team, team", "our team, our\\040team"})
+  void onlyTheExportThatIsGoneIsWithheldUntilItIsBack(String name, String escaped)
+      throws Exception {
+    data = Files.move(data, root.resolve(name));
+    Path written = root.resolve(escaped);
+    String other = written + "2 a(rw)\n";
+    String own = written + " a(rw)\n" + written + " *(ro)\n";
     Files.writeString(exports, "# head\n" + own + other);
     RecordedDirectory entry = entry(Kind.EXPORT, NFS, fileSystem("nothing"));
     happen("moved");

@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.resource.system.FstabMounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,9 @@ import java.util.List;
 final class FakeDisks {
   private final Path root;
   String uuid = "";
+
+  /** The error of mount and umount; null if they work. */
+  String refusal;
 
   FakeDisks(Path root) throws IOException {
     this.root = root;
@@ -32,6 +36,20 @@ final class FakeDisks {
   }
 
   CommandResult run(List<String> argv) throws IOException {
+    if (argv.get(0).endsWith("mount") && refusal != null) {
+      return new CommandResult(32, refusal);
+    }
+    if (argv.get(0).equals("umount") || argv.contains("retry=0")) {
+      Path table = root.resolve("proc/self/mounts");
+      String path = argv.get(argv.size() - 1);
+      String others = FstabMounts.without(Files.readString(table), path);
+      Files.writeString(
+          table,
+          argv.get(0).equals("umount")
+              ? others
+              : FstabMounts.with(others, "nas:/team", path, "nfs4", "rw"));
+      return new CommandResult(0, "");
+    }
     if (argv.get(0).equals("blkid") && !argv.contains("-p")) {
       return new CommandResult(0, "DEVNAME=/dev/vdc\nLABEL=old\nUUID=7-8\nTYPE=ext4\n");
     }

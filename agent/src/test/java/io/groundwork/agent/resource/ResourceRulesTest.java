@@ -100,6 +100,7 @@ class ResourceRulesTest {
                 new Exports.Export("/srv/data", "10.77.0.0/24", List.of("rw", "no_root_squash"))),
             true),
         new NfsThreads(16),
+        NfsMountTableTest.table("ro"),
         new HugePages("never"),
         new JavaLink("/opt/jdk", "openjdk-17-jre"),
         new JavaLink.Reverted("/opt/jdk/package-openjdk-17-jre"),
@@ -108,8 +109,8 @@ class ResourceRulesTest {
         new Firewall(List.of("9092/tcp 10.77.0.11", "2181/tcp 10.0.0.0/8"), false),
         new Firewall(List.of("9092/tcp 10.77.0.11", "2181/tcp 10.0.0.0/8"), true),
         new FirewallPolicy("pods", List.of(FakeFirewalld.POLICY_RULE), "pod-network.service"),
-        new DataDisk("/dev/vdb", "/data", "6f0c1c0e-3d3b-3b52-9d6b-1f8f6b1a2c3d"),
-        new ExistingDisk("LABEL=old", "/old"),
+        new DataDisk("/dev/vdb", "/data", "6f0c1c0e-3d3b-3b52-9d6b-1f8f6b1a2c3d", "xfs", null),
+        new ExistingDisk("LABEL=old", "/old", "noatime,nofail", null),
         new RestoredUser("former", "former", "/var/lib/former", 321, 322),
         new Takeover(
             new TakeoverTarget("taken.service", TakeoverTarget.Role.BROKER, List.of("/srv/taken")),

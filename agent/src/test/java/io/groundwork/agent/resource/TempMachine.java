@@ -303,7 +303,8 @@ public final class TempMachine implements CommandRunner {
           new SystemCommands()
               .run(limit, List.of("truncate", "-s", argv.get(2), root + argv.get(3)));
       case "firewall-cmd" -> firewalld.run(argv);
-      case "blkid", "wipefs", "mkfs.xfs", "mount" -> disks.run(argv);
+      case "chattr" -> new CommandResult(0, "");
+      case "blkid", "wipefs", "mkfs.xfs", "mount", "umount" -> disks.run(argv);
       case "ctr", "kubeadm", "kubectl", "ip" -> kubernetes.run(argv);
       case "stat" -> new CommandResult(0, "system_u:object_r:etc_t:s0\n".repeat(2));
       case "setenforce" -> {

@@ -1,11 +1,14 @@
 package io.groundwork.agent.resource.system;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and adds mounts in the text of /etc/fstab. All other lines are kept. */
+/** Reads and edits mounts in the text of /etc/fstab. All other lines are kept. */
 public final class FstabMounts {
 
   /** With nofail, the system still boots if the disk is missing. */
@@ -29,8 +32,7 @@ public final class FstabMounts {
   private static @Nullable String field(String fstab, String path, int index) {
     for (String line : fstab.split("\n", -1)) {
       List<String> words = words(line);
-      if (words.size() > Math.max(1, index)
-          && words.get(1).replace("\\040", " ").replaceFirst("(?<=.)/+$", "").equals(path)) {
+      if (words.size() > index && isFor(words, path)) {
         return words.get(index);
       }
     }
@@ -56,14 +58,43 @@ public final class FstabMounts {
             "0\n");
   }
 
+  /** Returns the text without the lines for a path. */
+  public static String without(String fstab, String path) {
+    return edit(fstab, path, line -> "");
+  }
+
+  /** Returns the text with other options in the line for a path. */
+  public static String withOptions(String fstab, String path, String options) {
+    return edit(
+        fstab,
+        path,
+        line ->
+            line.replaceFirst(
+                "(\\S+\\s+\\S+\\s+\\S+)(\\s+\\S+)?", "$1\t" + Matcher.quoteReplacement(options)));
+  }
+
+  private static String edit(String fstab, String path, UnaryOperator<String> edit) {
+    return Stream.of(fstab.split("(?<=\n)", -1))
+        .map(line -> isFor(words(line), path) ? edit.apply(line) : line)
+        .collect(Collectors.joining());
+  }
+
+  /** Returns the mount points whose options contain a text. */
+  public static List<String> marked(String fstab, String mark) {
+    return fstab
+        .lines()
+        .map(FstabMounts::words)
+        .filter(words -> words.size() > 3 && words.get(3).contains(mark))
+        .map(words -> words.get(1))
+        .toList();
+  }
+
+  private static boolean isFor(List<String> words, String path) {
+    return words.size() > 1
+        && words.get(1).replace("\\040", " ").replaceFirst("(?<=.)/+$", "").equals(path);
+  }
+
   private static List<String> words(String line) {
-    List<String> words = new ArrayList<>();
-    for (String word : line.strip().split("\\s+", -1)) {
-      if (words.isEmpty() && word.startsWith("#")) {
-        return List.of();
-      }
-      words.add(word);
-    }
-    return words;
+    return line.strip().startsWith("#") ? List.of() : List.of(line.strip().split("\\s+", -1));
   }
 }

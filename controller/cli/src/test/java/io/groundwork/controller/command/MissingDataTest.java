@@ -358,7 +358,7 @@ class MissingDataTest {
   }
 
   private void mountInTheRun(String uuidOnDevice) {
-    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one");
+    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one", "xfs", null);
     scenario.run.components.get("runtime").requests.add(new FactRequest.DeviceState(disk.device()));
     scenario.run.phase(scenario.keeper, "Disks", disk);
     scenario.node("c").differs(disk, "mounted");
@@ -385,7 +385,7 @@ class MissingDataTest {
         new DirectoryState(new FileSystemId(mount, "xfs", "one"), Content.FILLED, 7);
     setRecord(DataRecord.NONE.with("keeper", declared().directory(), then).text());
     now(SYSTEM, Content.EMPTY);
-    DataDisk disk = new DataDisk("/dev/vdb", mount, "one");
+    DataDisk disk = new DataDisk("/dev/vdb", mount, "one", "xfs", null);
     scenario.run.components.get("runtime").requests.add(new FactRequest.DeviceState(disk.device()));
     scenario.run.phase(scenario.run.components.get("runtime"), "Disks", disk);
     scenario.node("c").differs(disk, "file system");
@@ -430,7 +430,7 @@ class MissingDataTest {
     DirectoryState empty = new DirectoryState(SYSTEM, Content.EMPTY, 7);
     setRecord(DataRecord.NONE.with("keeper", declared().directory(), empty).text());
     now(SYSTEM, Content.EMPTY);
-    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one");
+    DataDisk disk = new DataDisk("/dev/vdb", "/data", "one", "xfs", null);
     scenario.run.components.get("runtime").requests.add(new FactRequest.DeviceState(disk.device()));
     scenario.run.phase(scenario.keeper, "Disks", disk);
     scenario.node("c").differs(disk, "mounted");

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class WrongDiskTest extends HostRecordScenario {
   WrongDiskTest() {
-    ExistingDisk disk = new ExistingDisk("UUID=0b1c2d3e-0000-4000-8000-00000000abcd", "/data");
+    ExistingDisk disk =
+        new ExistingDisk(
+            "UUID=0b1c2d3e-0000-4000-8000-00000000abcd", "/data", "noatime,nofail", null);
     hosts.run.phase(hosts.keeper, "Disks", disk);
     hosts.node("a").differs(disk, "mounted");
   }

@@ -27,6 +27,11 @@ public interface Gate {
     return null;
   }
 
+  /** Returns whether it counts only in runs that may change its host. */
+  default boolean isLocal() {
+    return false;
+  }
+
   /** Returns whether the check writes test data; see {@link TrialGate}. */
   default boolean writes() {
     return false;

@@ -110,7 +110,7 @@ public interface LiveChecks {
 
   /**
    * Checks what a change must not wait for: that a cluster could take the place of another, or that
-   * the mounts of clients work. Only status and verify ask. Both also show what passes.
+   * the exports are in force. Only status and verify ask. Both also show what passes.
    */
   default void checkReadiness(NodeQueries nodeQueries, Findings findings) {}
 

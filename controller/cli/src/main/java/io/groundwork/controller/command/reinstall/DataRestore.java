@@ -67,7 +67,8 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
     former
         .mounts()
         .forEach(
-            each -> work.add(new ExistingDisk("UUID=" + each.uuid(), each.path(), each.options())));
+            one ->
+                work.add(new ExistingDisk("UUID=" + one.uuid(), one.path(), one.options(), null)));
     apply(context, host, "Restore", work);
     PlanContext mounted = new Preflight(context).refreshFacts(hosts);
     Facts facts = mounted.facts(host);

@@ -140,7 +140,7 @@ class RebuildDisksTest {
 
   private void listTheDisk() {
     cluster.set("/hosts/server/baseline", "{disks: [{uuid: " + UUID + ", mount: /data}]}");
-    server.differs(new ExistingDisk("UUID=" + UUID, "/data"), "mounted");
+    server.differs(new ExistingDisk("UUID=" + UUID, "/data", "noatime,nofail", null), "mounted");
   }
 
   @Test

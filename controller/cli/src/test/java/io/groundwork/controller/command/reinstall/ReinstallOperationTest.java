@@ -62,7 +62,7 @@ class ReinstallOperationTest extends ReinstallScenario {
     assertThat(applied)
         .containsSubsequence(
             new RestoredUser("broker", "broker", "/var/lib/broker", 996, 994),
-            new ExistingDisk("UUID=u1", "/data", "noatime,nofail"));
+            new ExistingDisk("UUID=u1", "/data", "noatime,nofail", null));
     assertThat(scenario.journal.of("Relabel")).isEmpty();
   }
 

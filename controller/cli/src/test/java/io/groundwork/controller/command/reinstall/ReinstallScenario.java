@@ -125,7 +125,7 @@ abstract class ReinstallScenario implements HostKeys {
     scenario.journal.add(host + " is reinstalled");
     node(host).facts.machineId("new-" + calls.size()).wipe("/var/lib/groundwork");
     machines.get(host).stop(BROKER.unit());
-    node(host).differs(new ExistingDisk("UUID=u1", "/data"), "mounted");
+    node(host).differs(new ExistingDisk("UUID=u1", "/data", "noatime,nofail", null), "mounted");
     dataIs(host, "/", Content.MISSING);
     presented.put(host, fingerprint(host, calls.size()));
     try {

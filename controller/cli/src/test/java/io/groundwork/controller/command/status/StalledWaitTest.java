@@ -35,6 +35,7 @@ class StalledWaitTest {
   private final RunScenario scenario = new RunScenario(Kafka4Install.complete());
   private List<StallCause> causes = List.of();
   private boolean isAdvancing;
+  private boolean isRefusedWrite;
   private boolean needsItsSuspect;
   private boolean waitsForReplicas;
   private Consumer<NodeQueries> atEachPoll = nodeQueries -> {};
@@ -84,7 +85,12 @@ class StalledWaitTest {
         @Override
         public Verdict check(NodeQueries nodeQueries) {
           atEachPoll.accept(nodeQueries);
-          return new Verdict.NotYet("behind");
+          return isRefusedWrite ? new Verdict.Never("refused") : new Verdict.NotYet("behind");
+        }
+
+        @Override
+        public boolean writes() {
+          return isRefusedWrite;
         }
       };
 
@@ -247,5 +253,12 @@ class StalledWaitTest {
     await("java.io.IOException: Too many open files");
 
     assertThat(warnings()).singleElement().asString().startsWith("node2").contains("files");
+  }
+
+  @Test
+  void aRefusedWriteQuotesNoUnrelatedErrorOfAHealthyService() {
+    isRefusedWrite = true;
+    assertThat(await("[2026-01-02 20:00:00,000] ERROR Something else has failed").reason())
+        .isNull();
   }
 }

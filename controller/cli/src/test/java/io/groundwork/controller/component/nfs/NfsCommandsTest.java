@@ -6,9 +6,12 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Exports;
+import io.groundwork.agent.resource.NfsMountTable;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.system.ActiveExports;
 import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.command.status.StatusOperation;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.ResetPlan;
@@ -21,6 +24,7 @@ import io.groundwork.controller.report.history.RunLogs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,18 +100,25 @@ class NfsCommandsTest {
         .contains("W server exports-by-hand: /etc/exports exports /gone, which does not exist");
   }
 
-  private List<String> resetWithData() {
-    List<String> ids = new ArrayList<>();
+  private PhaseList resetPhases() {
+    List<Phase> phases = new ArrayList<>();
     scenario()
         .run(
             context -> {
               PhaseList install = PhaseList.of(context, cluster.planContext());
-              ResetPlan.of(context, cluster.planContext(), install, install, true, List.of())
-                  .phaseList()
-                  .hostPhases("server")
-                  .forEach(phase -> phase.resources().forEach(each -> ids.add(each.id())));
+              phases.addAll(
+                  ResetPlan.of(context, cluster.planContext(), install, install, true, List.of())
+                      .phaseList()
+                      .phases());
             });
-    return ids;
+    return new PhaseList(phases);
+  }
+
+  private List<String> resetWithData() {
+    return resetPhases().hostPhases("server").stream()
+        .flatMap(phase -> phase.resources().stream())
+        .map(Resource::id)
+        .toList();
   }
 
   @Test
@@ -127,5 +138,34 @@ class NfsCommandsTest {
         .anyMatch(id -> id.contains("packages"));
     cluster.facts("server").file("/etc/exports", "/own *(ro)");
     assertThat(resetWithData()).containsOnly("exports " + Exports.PATH, "no directory /srv/a");
+  }
+
+  @Test
+  void statusNamesAMountThatIsMissing() {
+    cluster.set("/hosts/client/baseline/mounts", "[{from: 'server:/srv/a', path: /mnt/a}]");
+    assertThat(statusErrors(3)).singleElement().asString().contains("not mounted on /mnt/a");
+  }
+
+  @Test
+  void aResetLetsTheServerWaitUntilItsClientsHaveUnmounted() {
+    cluster.set("/hosts/client/baseline/mounts", "[{from: 'server:/srv/a', path: /mnt/a}]");
+    Phase first = resetPhases().phases().get(0);
+    assertThat(first.resourcesByHost()).containsKey("server");
+    assertThat(first.resourcesByHost().get("client")).startsWith(new NfsMountTable(List.of()));
+    assertThat(first.gates()).singleElement().matches(gate -> gate.host() == null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"server, 0", "client, 1"})
+  void aLimitedRunWaitsOnlyForTheMountsOfItsHosts(String host, int count) {
+    cluster.set("/hosts/client/baseline/mounts", "[{from: 'server:/srv/a', path: /mnt/a}]");
+    List<Phase> phases = new ArrayList<>();
+    scenario()
+        .run(
+            context ->
+                phases.addAll(
+                    PhaseList.of(context, cluster.planContext(), Set.of(host), Set.of("nfs"))
+                        .phases()));
+    assertThat(phases.get(phases.size() - 1).gates()).hasSize(count);
   }
 }

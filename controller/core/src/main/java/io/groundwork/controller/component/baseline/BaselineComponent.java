@@ -147,6 +147,16 @@ public final class BaselineComponent implements UsesLocalFiles {
   public LiveChecks liveChecks(PlanContext planContext) {
     return new LiveChecks() {
       @Override
+      public void checkChanges(
+          Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
+        if (drifted.values().stream()
+            .anyMatch(each -> each.has("options") && !each.has("mounted"))) {
+          findings.addNote(
+              "disks are remounted in place; options that a mounted file system cannot change, such as most of xfs's own, apply at the next boot");
+        }
+      }
+
+      @Override
       public void checkDependants(
           Map<Resource, Drift> drifted,
           BiPredicate<String, String> isInRun,

@@ -105,9 +105,10 @@ final class BaselinePhases {
     if (Baseline.runsChrony(host)) {
       wanted.add(Wanted.any("chrony"));
     }
-    if (settings.disks().stream().anyMatch(disk -> disk.device() != null)) {
-      wanted.add(Wanted.any(DataDisk.TOOLS));
-    }
+    settings.disks().stream()
+        .filter(disk -> disk.device() != null)
+        .map(disk -> Wanted.any(DataDisk.tools(disk.type())))
+        .forEach(wanted::add);
     settings.packages().forEach(name -> wanted.add(Wanted.any(name)));
     if (!wanted.isEmpty()) {
       work.add(new Packages(Baseline.NAME, wanted.stream().distinct().toList()));

@@ -10,6 +10,7 @@ import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,9 @@ public record BaselineSettings(
                 "Added, on an empty directory: a blank device is formatted, a uuid or label is only mounted. Removed: it stays mounted.",
             see = "docs/guides/baseline.md#put-kafkas-data-on-its-own-disk")
         List<Disk> disks,
+    @Setting(doc = "Lasting NFS mounts. For --only, they belong to nfs.", value = "[]")
+        @OnChange(value = NO_RESTART, note = "Changed: mounted again. Removed: unmounted.")
+        List<MountSetting> mounts,
     @Setting(doc = "Additional package repositories.", value = "[]")
         @OnChange(
             value = NO_RESTART,
@@ -143,8 +147,18 @@ public record BaselineSettings(
 
   /** File systems that a disk can be formatted with. */
   public enum FileSystem {
-    XFS
+    XFS,
+    EXT4
   }
+
+  /** A directory of an NFS server, and where the host mounts it. */
+  public record MountSetting(
+      @Setting(doc = "SERVER:/PATH, with a host of the inventory or any server.", required = true)
+          String from,
+      @Setting(doc = "Mount point; empty, or created if it is missing.", required = true)
+          String path,
+      @Setting(doc = "Options as in nfs(5), such as ro or vers=4.1.", value = "[]")
+          List<String> options) {}
 
   /** A disk for data. It has one of device, uuid and label. */
   public record Disk(
@@ -169,7 +183,13 @@ public record BaselineSettings(
           String mount,
       @Setting(doc = "File system that a blank device gets.", value = "xfs")
           @OnChange(value = NO_RESTART, note = "Only a blank device is formatted.")
-          FileSystem fs) {
+          FileSystem fs,
+      @Setting(doc = "Mount options, besides noatime and nofail. Default: unchanged.", value = "[]")
+          @OnChange(value = NO_RESTART, note = "Remounted in place; some wait for the next boot.")
+          List<String> options) {
+    String type() {
+      return fs.name().toLowerCase(Locale.ROOT);
+    }
 
     /** Returns the name of the disk as in /etc/fstab. */
     String source() {

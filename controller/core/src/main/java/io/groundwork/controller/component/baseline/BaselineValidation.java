@@ -241,6 +241,10 @@ final class BaselineValidation {
       if (name != null) {
         return name;
       }
+      Violation options = MountOptions.wrong(disk.options());
+      if (options != null) {
+        return options;
+      }
       Violation violation = SettingRules.directory(disk.mount());
       if (violation != null || isSystem(disk.mount())) {
         return new Violation(

@@ -14,6 +14,7 @@ import io.groundwork.agent.resource.system.FstabMounts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.BaselineSettings.Disk;
+import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.Host;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,7 +36,9 @@ public final class DataDisks {
 
   /** Returns the mount points of a host's disks that contain any of these paths. */
   public static List<String> mountsContaining(Host host, Collection<String> paths) {
-    return mounts(host).stream().filter(m -> paths.stream().anyMatch(p -> isWithin(p, m))).toList();
+    return mountPoints(host).stream()
+        .filter(m -> paths.stream().anyMatch(p -> PathFileSystem.isWithin(p, m)))
+        .toList();
   }
 
   /**
@@ -45,10 +48,6 @@ public final class DataDisks {
   public static boolean isNotMountedYet(Host host, Facts facts, String path) {
     return mountsContaining(host, List.of(path)).stream()
         .anyMatch(mount -> facts.mounts().stream().noneMatch(m -> m.path().equals(mount)));
-  }
-
-  private static boolean isWithin(String path, String mount) {
-    return path.equals(mount) || path.startsWith(mount + "/");
   }
 
   /** Returns the disks with a file system that are not mounted, except those below a blank one. */
@@ -64,7 +63,8 @@ public final class DataDisks {
       boolean exists =
           disk.device() == null
               || (device != null && device.uuid().equals(uuid(planContext, host, disk)));
-      if (exists && blank.stream().noneMatch(mount -> isWithin(disk.mount(), mount))) {
+      if (exists
+          && blank.stream().noneMatch(mount -> PathFileSystem.isWithin(disk.mount(), mount))) {
         awaited.add(disk);
       } else {
         blank.add(disk.mount());
@@ -83,12 +83,15 @@ public final class DataDisks {
   }
 
   static Resource resource(PlanContext planContext, Host host, Disk disk) {
+    String options = MountOptions.ofDisk(disk.options());
     return disk.device() == null
-        ? new ExistingDisk(disk.source(), disk.mount())
-        : new DataDisk(disk.source(), disk.mount(), uuid(planContext, host, disk));
+        ? new ExistingDisk(disk.source(), disk.mount(), FstabMounts.OPTIONS, options)
+        : new DataDisk(
+            disk.source(), disk.mount(), uuid(planContext, host, disk), disk.type(), options);
   }
 
-  private static List<String> mounts(Host host) {
+  /** Returns where the inventory mounts disks on a host. */
+  public static List<String> mountPoints(Host host) {
     return host.has(Baseline.NAME)
         ? Baseline.settings(host).disks().stream().map(Disk::mount).toList()
         : List.of();
@@ -154,7 +157,8 @@ public final class DataDisks {
     DiskContent found;
     try {
       found =
-          new ExistingDisk(disk.source(), disk.mount()).find(facts.diskContents(), fstab(facts));
+          new ExistingDisk(disk.source(), disk.mount(), FstabMounts.OPTIONS, null)
+              .find(facts.diskContents(), fstab(facts));
     } catch (ExistingDisk.Obstacle obstacle) {
       check.error(obstacle.what, obstacle.why, obstacle.next);
       return;
@@ -231,27 +235,17 @@ public final class DataDisks {
   }
 
   private static void target(HostCheck check, Facts facts, Disk disk, boolean formatted) {
-    boolean xfs = facts.traits().fileSystems().contains("xfs") || facts.traits().hasKernelModules();
-    if (!xfs) {
+    if (!facts.traits().fileSystems().contains(disk.type()) && !facts.traits().hasKernelModules()) {
       check.error(
-          "this kernel cannot mount xfs",
-          disk.source() + " needs an xfs file system",
-          "Boot a kernel that supports xfs.");
+          "this kernel cannot mount " + disk.type(),
+          disk.source() + " needs an " + disk.type() + " file system",
+          "Boot a kernel that supports " + disk.type() + ".");
     } else {
       check.pass(
           disk.source()
               + (formatted
-                  ? " already has an xfs file system that Groundwork created"
-                  : " is blank; install formats it with xfs"));
+                  ? " already has a file system that Groundwork created"
+                  : " is blank; install formats it with " + disk.type()));
     }
-  }
-
-  /** Returns where the inventory mounts disks on a host. */
-  public static List<String> mountPoints(Host host) {
-    return host.has(Baseline.NAME)
-        ? host.settings(Baseline.NAME, BaselineSettings.class).disks().stream()
-            .map(disk -> disk.mount())
-            .toList()
-        : List.of();
   }
 }

@@ -7,17 +7,15 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
- * Finds the NFS mounts of the hosts that are stale or hang, whichever server they are from. The
- * gates mount afresh, so they cannot see this. A host without such mounts is not asked.
+ * Finds the NFS mounts of the hosts that are missing, stale or hang, whichever server they are
+ * from. The gates mount afresh, so they cannot see this. A host without such mounts is not asked.
  */
 final class ClientMounts {
   private static final String CHECK = "nfs-mounts";
@@ -28,33 +26,23 @@ final class ClientMounts {
 
   private ClientMounts() {}
 
-  static void check(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
-    Map<Host, NfsMountStates.Query> queries = new LinkedHashMap<>();
-    for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
-      Map<String, String> sources = sources(planContext, host);
-      if (!sources.isEmpty()) {
-        queries.put(host, new NfsMountStates.Query(List.copyOf(sources.keySet()), STAT_MILLIS));
+  static List<Finding> check(PlanContext planContext, Host host, NodeQueries nodeQueries) {
+    Findings findings = new Findings();
+    HostCheck check = new HostCheck(findings, host.name(), CHECK);
+    Map<String, String> sources = sources(planContext, host);
+    for (LastingMount mount : new MountPhase(planContext).mounts(host)) {
+      if (!sources.containsKey(mount.path())) {
+        check.error(
+            mount.setting().from() + " is not mounted on " + mount.path(),
+            "programs do not find its files",
+            "If its server is down, start it; the mount then returns. Otherwise run install.");
       }
     }
-    // In parallel, because a server that is down makes every one of its clients wait.
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try {
-      Map<Host, CompletableFuture<QueryResult<NfsMountStates>>> answers = new LinkedHashMap<>();
-      queries.forEach(
-          (host, query) ->
-              answers.put(
-                  host,
-                  CompletableFuture.supplyAsync(
-                      () -> nodeQueries.ask(host.name(), query), threads)));
-      answers.forEach(
-          (host, answer) ->
-              report(
-                  new HostCheck(findings, host.name(), CHECK),
-                  sources(planContext, host),
-                  answer.join()));
-    } finally {
-      threads.shutdown();
+    if (!sources.isEmpty()) {
+      var query = new NfsMountStates.Query(List.copyOf(sources.keySet()), STAT_MILLIS);
+      report(check, sources, nodeQueries.ask(host.name(), query));
     }
+    return findings.all();
   }
 
   /** Returns what is mounted, by mount point. */

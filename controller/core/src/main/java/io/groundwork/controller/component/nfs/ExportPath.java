@@ -56,7 +56,7 @@ final class ExportPath {
             "use a directory such as /srv/nfs/data");
       }
     }
-    Violation plain = SettingRules.directory(path);
+    Violation plain = SettingRules.directory(path.replaceAll(" (?!$)", "_"));
     return plain == null ? null : new Violation("'" + path + "' cannot be exported", plain.hint());
   }
 }

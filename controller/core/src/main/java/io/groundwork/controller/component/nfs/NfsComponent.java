@@ -21,6 +21,7 @@ import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -33,8 +34,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Exports directories on hosts with the role nfs, and prepares their clients to mount them. Applies
- * to every host, so that a host that has lost the role stops exporting.
+ * Exports directories on hosts with the role nfs, prepares their clients, and applies
+ * baseline.mounts. Applies to every host, so that a host that has lost the role stops exporting.
  */
 @AutoService(Component.class)
 public final class NfsComponent implements StorageProvider, InstalledValues {
@@ -47,6 +48,7 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
   @Override
   public void validate(Inventory inventory, Problems problems) {
     NfsValidation.check(inventory, problems);
+    MountValidation.check(inventory, problems);
   }
 
   @Override
@@ -61,6 +63,7 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
         .inspect(
             List.of(
                 NfsVersions.SERVER_DROP_IN, NfsVersions.STATD_DROP_IN, NfsPhases.THREADS_DROP_IN))
+        .inspect(List.of(MountPhase.TIMER.script()))
         .waivers(
             NfsHosts.serves(host)
                 ? List.of(NfsHosts.SERVER, NfsHosts.MOUNT)
@@ -143,7 +146,11 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
       public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
         servers(planContext)
             .forEach(tables -> new ExportsInForce(tables, nodeQueries, findings).check());
-        ClientMounts.check(planContext, nodeQueries, findings);
+      }
+
+      @Override
+      public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
+        return ClientMounts.check(planContext, host, nodeQueries);
       }
     };
   }

@@ -40,10 +40,11 @@ public final class NfsHosts {
     return inventory.with(NAME).stream().filter(h -> !exports(h).isEmpty()).toList();
   }
 
-  /** Checks whether any server allows the host to mount an export. */
+  /** Checks whether the host has lasting mounts, or any server allows it to mount an export. */
   static boolean mounts(Inventory inventory, Host host) {
-    return servers(inventory).stream()
-        .anyMatch(s -> exports(s).stream().anyMatch(e -> !options(e, host).isEmpty()));
+    return !LastingMount.of(inventory, host).isEmpty()
+        || servers(inventory).stream()
+            .anyMatch(s -> exports(s).stream().anyMatch(e -> !options(e, host).isEmpty()));
   }
 
   /**

@@ -43,10 +43,12 @@ final class NfsPhases {
   }
 
   List<Phase> all() {
-    return List.of(
-        phase("Packages", List.of(), this::packages),
-        phase("Directories", List.of(), this::directories),
-        phase("Export", gates.all(), this::export));
+    Stream<Phase> exports =
+        Stream.of(
+            phase("Packages", List.of(), this::packages),
+            phase("Directories", List.of(), this::directories),
+            phase("Export", gates.all(), this::export));
+    return Stream.concat(exports, new MountPhase(planContext).phase().stream()).toList();
   }
 
   Prerequisites prerequisites(Host host) {

@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.system.ExportsText.Entry;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
@@ -35,6 +36,7 @@ final class NfsPreflight {
       if (NfsHosts.mounts(planContext.inventory(), host)) {
         client(host, facts);
       }
+      new MountPhase(planContext).mounts(host).forEach(this::admission);
     }
   }
 
@@ -70,8 +72,32 @@ final class NfsPreflight {
           host,
           NfsHosts.MOUNT,
           "this machine cannot mount NFS: " + reason(facts, "nfs"),
-          "it is a client of an export, which could not be tested from here",
-          "Change the exports' clients so that they do not include this machine.");
+          "it is a client of an export, which could not be mounted or tested here",
+          "Change the exports' clients and baseline.mounts so that they do not include this machine.");
+    }
+  }
+
+  /** Only the server knows whom a wildcard, a netgroup or another name admits. */
+  private void admission(LastingMount mount) {
+    Host server = mount.server().orElse(null);
+    if (server == null || !planContext.facts().containsKey(server.name())) {
+      return;
+    }
+    String client = mount.client().name();
+    boolean areKnown =
+        mount.exports(server).stream()
+            .flatMap(export -> export.clients().keySet().stream())
+            .allMatch(
+                each ->
+                    each.contains("/")
+                        || IpAddresses.isLiteral(each)
+                        || planContext.inventory().hosts().containsKey(each));
+    if (areKnown && mount.route(planContext, server).isEmpty()) {
+      new HostCheck(findings, client, "mount-source")
+          .error(
+              mount.setting().from() + " is not exported to " + client,
+              "the server would refuse the mount on " + mount.path(),
+              "Add the host to the export's clients, or set baseline.mounts only for other hosts.");
     }
   }
 

@@ -160,12 +160,13 @@ final class StallDiagnosis {
       Optional<StallCause> logged =
           Optional.ofNullable(diagnose(gate, verdict.why()))
               .map(reason -> new StallCause(Effect.DELAYS, reason, null));
-      if (verdict instanceof Verdict.Never) {
-        return blocking.or(() -> logged);
-      }
       boolean areHealthy = gate.suspects().stream().allMatch(diagnostics::isHealthy);
       List<StallCause> known =
           logged.filter(each -> !areHealthy || !each.reason().cause().isEmpty()).stream().toList();
+      if (verdict instanceof Verdict.Never) {
+        // A refused write says why; an unknown error in a healthy service's log is another matter.
+        return blocking.or(() -> gate.writes() ? known.stream().findFirst() : logged);
+      }
       return peers
           .host()
           .or(

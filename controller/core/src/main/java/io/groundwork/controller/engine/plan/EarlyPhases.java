@@ -3,6 +3,7 @@ package io.groundwork.controller.engine.plan;
 import io.groundwork.agent.resource.ConditionalCommand;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Group;
+import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.User;
 import io.groundwork.controller.component.NamedPaths;
@@ -25,10 +26,12 @@ record EarlyPhases(List<Phase> early) {
     if (early.isEmpty()) {
       return phases;
     }
-    List<Phase> ordered = new ArrayList<>(phases.stream().filter(preparesMachine).toList());
+    List<Phase> toMounts = new EarlyPhases(early).upToNeededMounts(phases);
+    Predicate<Phase> isFirst = preparesMachine.or(toMounts::contains);
+    List<Phase> ordered = new ArrayList<>(phases.stream().filter(isFirst).toList());
     List<Phase> later = new ArrayList<>();
     for (Phase phase : phases) {
-      if (!phase.precedesServices() && !preparesMachine.test(phase)) {
+      if (!phase.precedesServices() && !isFirst.test(phase)) {
         Map<String, List<Resource>> needed = new EarlyPhases(early).neededOf(phase);
         Map<String, List<Resource>> rest = new LinkedHashMap<>(phase.resourcesByHost());
         rest.replaceAll(
@@ -45,6 +48,28 @@ record EarlyPhases(List<Phase> early) {
     ordered.addAll(early);
     ordered.addAll(later);
     return ordered;
+  }
+
+  /** Returns the phases up to that of the NFS mounts, if an early entry names a path on one. */
+  private List<Phase> upToNeededMounts(List<Phase> phases) {
+    for (Phase phase : phases) {
+      for (Map.Entry<String, List<Resource>> host : phase.resourcesByHost().entrySet()) {
+        for (Resource each : host.getValue()) {
+          if (each instanceof NfsMountTable mounts
+              && on(host.getKey()).anyMatch(first -> uses(first, mounts))) {
+            return phases.subList(0, phases.indexOf(phase) + 1);
+          }
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private static boolean uses(Resource first, NfsMountTable mounts) {
+    return Stream.concat(NamedPaths.createdBy(first).stream(), NamedPaths.in(first).all().stream())
+        .anyMatch(
+            path ->
+                mounts.entries().stream().anyMatch(m -> PathFileSystem.isWithin(path, m.path())));
   }
 
   /** Takes nothing that waits for a member's turn, or that the early component itself left late. */

@@ -217,6 +217,7 @@ public record PhaseList(List<Phase> phases) {
         phase.withGates(
             phase.gates().stream()
                 .filter(gate -> gate.host() == null || !isLeftDown.test(gate.host()))
+                .filter(gate -> !gate.isLocal() || work.containsKey(gate.host()))
                 .toList());
     return work.isEmpty() ? rest.withoutChanges() : rest.with(work);
   }

@@ -3,6 +3,7 @@ package io.groundwork.controller.engine.plan;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Firewall;
+import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.RevertContext;
@@ -181,7 +182,8 @@ public final class ResetPlan {
     if (all.stream().anyMatch(r -> r instanceof Firewall || r instanceof SeLinux)) {
       return phase.gates();
     }
-    return all.stream().anyMatch(Resource::servesOtherHosts)
+    // A client can only unmount while its server answers.
+    return all.stream().anyMatch(Resource::servesOtherHosts) || phase.has(NfsMountTable.class)
         ? List.of(new HostBarrier(phase.component(), phase.resourcesByHost().size()))
         : List.of();
   }
@@ -201,8 +203,8 @@ public final class ResetPlan {
       for (Resource resource : hostPhase.resources()) {
         if (resource instanceof Packages packages && !put.contains(resource)) {
           packages.wanted().forEach(one -> keep.add(one.name()));
-        } else if (resource instanceof DataDisk) {
-          keep.add(DataDisk.TOOLS);
+        } else if (resource instanceof DataDisk disk) {
+          keep.add(DataDisk.tools(disk.type()));
         }
       }
     }

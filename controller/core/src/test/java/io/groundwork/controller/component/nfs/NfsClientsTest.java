@@ -12,7 +12,6 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FindingText;
@@ -191,9 +190,11 @@ class NfsClientsTest {
   }
 
   private List<String> checkMounts(FakeQueries queries) {
-    Findings findings = new Findings();
-    new NfsComponent().liveChecks(cluster.planContext()).checkReadiness(queries, findings);
-    return FindingText.problems(findings.all());
+    var checks = new NfsComponent().liveChecks(cluster.planContext());
+    return FindingText.problems(
+        cluster.hosts().stream()
+            .flatMap(host -> checks.checkOnHost(cluster.host(host), queries).stream())
+            .toList());
   }
 
   @Test

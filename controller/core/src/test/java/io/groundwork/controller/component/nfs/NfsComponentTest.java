@@ -158,7 +158,7 @@ class NfsComponentTest {
         "/boot | /boot belongs to the system and cannot be exported",
         "/var | /var is a system directory and cannot be exported",
         "srv/x | 'srv/x' cannot be exported",
-        "/srv/a b | '/srv/a b' cannot be exported",
+        "/srv/a#b | '/srv/a#b' cannot be exported",
         "/srv/../etc | '/srv/../etc' cannot be exported",
       })
   void invalidExportPathsAreRefused(String path, String message) {

@@ -172,8 +172,7 @@ class BaselineComponentTest {
     String uuid = cluster.resource(DataDisk.class, "baseline", "node1").uuid();
     cluster.facts("node1").disk("/dev/vdb", uuid, "it carries xfs");
     assertThat(findings())
-        .contains(
-            "P node1 data-disk: /dev/vdb already has an xfs file system that Groundwork created");
+        .contains("P node1 data-disk: /dev/vdb already has a file system that Groundwork created");
   }
 
   @Test
@@ -196,7 +195,7 @@ class BaselineComponentTest {
     assertThat(resources("node1"))
         .containsExactly(
             "Packages: Packages[owner=baseline, wanted=[xfsprogs]]",
-            "Disks: DataDisk[device=/dev/vdb, path=/data, uuid=1-2]");
+            "Disks: DataDisk[device=/dev/vdb, path=/data, uuid=1-2, type=xfs, options=null]");
   }
 
   @Test

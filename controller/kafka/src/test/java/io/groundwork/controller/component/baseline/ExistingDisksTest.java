@@ -69,7 +69,7 @@ class ExistingDisksTest {
     assertThat(cluster.validate("baseline").messagesWithHint()).isEmpty();
     assertThat(problems()).isEmpty();
     assertThat(cluster.resources("baseline", "node1"))
-        .containsExactly(new ExistingDisk(source, "/data"));
+        .containsExactly(new ExistingDisk(source, "/data", "noatime,nofail", null));
   }
 
   @ParameterizedTest
@@ -131,7 +131,8 @@ class ExistingDisksTest {
 
     runStage();
 
-    assertThat(applied).containsExactly(new ExistingDisk("LABEL=old", "/data"), formatted);
+    assertThat(applied)
+        .containsExactly(new ExistingDisk("LABEL=old", "/data", "noatime,nofail", null), formatted);
   }
 
   @Test

@@ -49,7 +49,7 @@ class EarlyEntriesTest {
   }
 
   private List<String> wholeRun() {
-    List<String> names = List.of("jdk", "kafka-controller", "kafka", "playbook");
+    List<String> names = List.of("nfs", "jdk", "kafka-controller", "kafka", "playbook");
     PhaseList all =
         PhaseList.of(
             new Playbook(names.stream().map(name -> new Playbook.Play(name, name, "all")).toList()),
@@ -169,5 +169,16 @@ class EarlyEntriesTest {
         .singleElement()
         .asString()
         .contains("own.yaml:3:11", "kafka");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/mnt/team/a, NFS mounts, file /mnt/team/a", "/opt/a, file /opt/a, NFS mounts"})
+  void anEarlyEntryWaitsOnlyForAMountThatItUses(String path, String first, String second)
+      throws IOException {
+    cluster.set("/components/baseline/mounts", "[{from: 'nas:/team', path: /mnt/team}]");
+    play("before: services", "- file: {path: " + path + ", content: x}");
+    assertThat(wholeRun())
+        .containsSubsequence(first, second, "service kafka.service")
+        .containsOnlyOnce("NFS mounts");
   }
 }

@@ -51,7 +51,7 @@ class ResetPlanTest {
         new PhaseList(
             List.of(
                 phase("baseline", BASELINE_PACKAGES),
-                phase("disks", new DataDisk("/dev/sdb", "/d", "u"))));
+                phase("disks", new DataDisk("/dev/sdb", "/d", "u", "xfs", null))));
 
     assertThat(resources(new ResetPlan(whole, whole, false, List.of())))
         .contains(new Packages.Reverted("baseline", List.of("xfsprogs"), List.of()));

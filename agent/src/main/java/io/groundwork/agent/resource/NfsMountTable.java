@@ -1,0 +1,172 @@
+package io.groundwork.agent.resource;
+
+import io.groundwork.agent.node.CommandRunner.CommandResult;
+import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.FstabMounts;
+import io.groundwork.agent.resource.system.Systemctl;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lasting NFS mounts of a node, in /etc/fstab and in the kernel. An option marks their lines,
+ * so that those which are no longer listed are removed. Nothing here looks into a mounted
+ * directory, which would block while its server is down.
+ */
+public record NfsMountTable(List<Entry> entries) implements Resource {
+  private static final String MARK = ",x-groundwork=";
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+
+  /**
+   * One mount.
+   *
+   * @param from as the inventory names it
+   * @param source as the node mounts it
+   * @param isPresumed whether the source is a guess, which replaces no line for the same from
+   */
+  public record Entry(
+      String from, String source, boolean isPresumed, String path, List<String> options) {
+    private String mark() {
+      return MARK + from.replaceAll("[^\\w./:@+-]", "_");
+    }
+
+    private String fstabOptions() {
+      return String.join(",", options) + (options.isEmpty() ? "" : ",") + "_netdev,nofail" + mark();
+    }
+
+    private String fstabSource(String fstab) {
+      return isPresumed && FstabMounts.options(fstab, path).endsWith(mark())
+          ? Objects.requireNonNull(FstabMounts.source(fstab, path))
+          : source.replace(" ", "\\040");
+    }
+  }
+
+  @Override
+  public String id() {
+    return "NFS mounts";
+  }
+
+  @Override
+  public List<Resource> revert(RevertContext context) {
+    return List.of(new NfsMountTable(List.of()));
+  }
+
+  @Override
+  public Drift observe(NodeView node) throws IOException {
+    String fstab = DataDisk.fstab(node);
+    Drift.Collector drift = new Drift.Collector();
+    removed(fstab).forEach(path -> drift.compare(path, line(fstab, path), ""));
+    for (Entry entry : entries) {
+      String path = entry.path();
+      requireFree(node, entry, fstab);
+      drift.compare(path, line(fstab, path), entry.fstabSource(fstab) + " " + entry.fstabOptions());
+      drift.compare("mounted " + path, mountedOn(node, path) == null ? "no" : "yes", "yes");
+    }
+    return drift.drift();
+  }
+
+  private List<String> removed(String fstab) {
+    List<String> kept = entries.stream().map(Entry::path).toList();
+    return FstabMounts.marked(fstab, MARK).stream().filter(path -> !kept.contains(path)).toList();
+  }
+
+  private static String line(String fstab, String path) {
+    String source = FstabMounts.source(fstab, path);
+    return source == null ? "" : source + " " + FstabMounts.options(fstab, path);
+  }
+
+  private static @Nullable String mountedOn(NodeView node, String path) throws IOException {
+    return FstabMounts.source(node.text("/proc/self/mounts", 4 << 20), path);
+  }
+
+  private static void requireFree(NodeView node, Entry entry, String fstab) throws IOException {
+    String path = entry.path();
+    String mounted = mountedOn(node, path);
+    boolean isOwn = FstabMounts.marked(fstab, MARK).contains(path);
+    if (!isOwn && FstabMounts.source(fstab, path) != null) {
+      throw new IOException(
+          "/etc/fstab already has a line for " + path + "; remove that line, or set another path");
+    }
+    if (mounted == null) {
+      if (!node.realPath(path).equals(path)) {
+        throw new IOException(path + " has a link; set the path " + node.realPath(path));
+      }
+      DataDisk.requireEmpty(node, path);
+    } else if (!isOwn && !List.of(entry.from(), entry.source()).contains(mounted)) {
+      throw new IOException(
+          mounted + " is already mounted on " + path + "; unmount it, or set another path");
+    }
+  }
+
+  @Override
+  public void apply(Node node, Drift drift) throws IOException {
+    for (String path : removed(DataDisk.fstab(node))) {
+      release(node, path, FstabMounts.without(DataDisk.fstab(node), path));
+    }
+    for (Entry entry : entries) {
+      String path = entry.path();
+      if (drift.has(path)) {
+        String fstab = DataDisk.fstab(node);
+        String others = FstabMounts.without(fstab, path);
+        String source = entry.fstabSource(fstab);
+        release(node, path, FstabMounts.with(others, source, path, "nfs", entry.fstabOptions()));
+      }
+      if (mountedOn(node, path) == null) {
+        mount(node, entry);
+      }
+    }
+  }
+
+  /** Unmounts before the line changes, so that a busy mount stays as it is. */
+  private static void release(Node node, String path, String fstab) throws IOException {
+    if (mountedOn(node, path) != null) {
+      CommandResult result = attempt(node, "umount", "-c", path);
+      if (mountedOn(node, path) != null) {
+        throw new IOException(
+            "%s stays mounted (%s); end the programs that use it (fuser -vm %1$s), or, if its server is gone for good, run umount -f -l %1$s"
+                .formatted(path, result.output().strip()));
+      }
+    }
+    setImmutable(node, "-i", path);
+    DataDisk.writeFstab(node, fstab);
+    // systemd may still be trying the former line.
+    Systemctl.stopAlone(node, path);
+  }
+
+  private static void mount(Node node, Entry entry) throws IOException {
+    String path = entry.path();
+    DataDisk.requireEmpty(node, path);
+    DataDisk.makeMountPoint(node, path);
+    setImmutable(node, "+i", path);
+    CommandResult result = attempt(node, "mount", "-o", "retry=0", path);
+    // The exit code does not decide: nofail can hide a failure, and systemd may have been faster.
+    if (mountedOn(node, path) == null) {
+      throw new IOException(
+          "%s cannot be mounted on %s (%s); check the options, and that the server runs and exports the path to this host"
+              .formatted(entry.from(), path, result.output().strip()));
+    }
+  }
+
+  /**
+   * Keeps programs from writing to the local disk while the server is down. Not every file system
+   * has the flag, so a failure is only logged.
+   */
+  private static void setImmutable(Node node, String change, String path) throws IOException {
+    if (node.isDirectory(path)) {
+      System.err.print(attempt(node, "chattr", change, path).output());
+    }
+  }
+
+  /** Returns the end of the time limit, too, as a failure of the command. */
+  private static CommandResult attempt(Node node, String... command) {
+    try {
+      return node.run(LIMIT, List.of(command));
+    } catch (IOException e) {
+      return new CommandResult(1, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.groundwork.controller.component.nfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NfsMountStates;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.resource.NfsMountTable;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.fixture.FakeQueries;
+import io.groundwork.controller.fixture.FindingText;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LastingMountTest {
+  private final PlanContextBuilder cluster = PlanContextBuilder.nfsServerAndClient();
+
+  private void mount(String from) {
+    cluster.set("/hosts/client/baseline/mounts", "[{from: '" + from + "', path: /mnt/a}]");
+  }
+
+  private NfsMountTable.Entry entry() {
+    return cluster.resource(NfsMountTable.class, "nfs", "client").entries().get(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "server:/srv/a, 10.77.0.1:/data/a",
+    "10.77.0.1:/srv/a/b c/, 10.77.0.1:/data/a/b c",
+    "10.77.0.1:/by-hand, 10.77.0.1:/by-hand",
+    "nas:/, nas:/",
+    "[fd00::5]:/a, [fd00::5]:/a"
+  })
+  void anExportOfTheInventoryIsMountedByAddressAndRealPath(String from, String source) {
+    mount(from);
+    cluster.facts("server").link("/srv", "/data");
+    assertThat(cluster.validate().messagesWithHint()).isEmpty();
+    assertThat(entry().source()).isEqualTo(source);
+    assertThat(cluster.phases("nfs")).extracting(Phase::title).endsWith("Export", "Mounts");
+  }
+
+  @Test
+  void theSourceIsOnlyPresumedWithoutTheServer() {
+    mount("server:/srv/a");
+    assertThat(entry().isPresumed()).isFalse();
+    cluster.unreachable("server");
+    assertThat(entry().isPresumed()).isTrue();
+  }
+
+  @Test
+  void aClientOfANasGetsThePackage() {
+    cluster.remove("/components/nfs").remove("/hosts/server");
+    mount("nas:/a");
+    assertThat(cluster.resources("nfs", "client"))
+        .extracting(Resource::id)
+        .containsSubsequence(
+            "packages nfs-common", "timer groundwork-mounts-repair.timer", "NFS mounts");
+  }
+
+  @Test
+  void aServerDoesNotMountADirectoryOnItself() {
+    cluster.set("/components/baseline/mounts", "[{from: 'server:/srv/a', path: /srv/a}]");
+    assertThat(cluster.validate().messagesWithHint()).isEmpty();
+    assertThat(cluster.resources("nfs", "server")).noneMatch(NfsMountTable.class::isInstance);
+    assertThat(entry().path()).isEqualTo("/srv/a");
+  }
+
+  @Test
+  void theLastMountIsRemovedWithItsSetting() {
+    assertThat(cluster.resources("nfs", "client")).noneMatch(NfsMountTable.class::isInstance);
+    cluster.facts("client").file(MountPhase.TIMER.script(), "");
+    assertThat(cluster.resources("nfs", "client")).endsWith(new NfsMountTable(List.of()));
+  }
+
+  @Test
+  void aHostThatTheExportDoesNotAdmitIsRefusedUntilItIsAdded() {
+    mount("server:/srv/a");
+    cluster.set("/components/nfs/exports", "[{path: /srv/a, clients: {10.88.0.0/24: [rw]}}]");
+    assertThat(FindingText.problems(cluster.preflight("nfs")))
+        .containsExactly("E client mount-source: server:/srv/a is not exported to client");
+    cluster.set("/components/nfs/exports", "[{path: /srv/a, clients: {client: [rw]}}]");
+    assertThat(FindingText.problems(cluster.preflight("nfs"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {from: /srv/a, path: /m}                             | expected SERVER:/PATH
+          {from: "server:/srv/b", path: /m}                    | server does not export /srv/b
+          {from: "n:/a", path: m}                              | nothing can be mounted
+          {from: "n:/a", path: /etc}                           | nothing can be mounted
+          {from: "n:/a", path: /srv}                           | would cover /srv/a
+          {from: "n:/a", path: /m}, {from: "n:/b", path: /m}   | would cover /m
+          {from: "n:/a", path: /m}, {from: "n:/b", path: /m/b} | would cover /m/b
+          {from: "n:/a", path: /m, options: ["ro,soft"]}       | not a mount option
+          {from: "n:/a", path: /m, options: [noauto]}          | cannot be set
+          {from: "n:/a", path: /m, options: [ro, rw]}          | contradict
+          """)
+  void badMountsAreRejected(String mounts, String words) {
+    cluster.set("/hosts/server/baseline/mounts", "[" + mounts + "]");
+    assertThat(cluster.validate().messagesWithHint()).singleElement().asString().contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, WORKING, Pass",
+    "false, WORKING, NotYet",
+    "true, STALE, NotYet",
+    "true, HANGING, NotYet"
+  })
+  void theGateNeedsAMountThatAnswers(
+      boolean isMounted, NfsMountStates.State state, String verdict) {
+    Answer found = isMounted ? new Answer.Text("n:/a /m nfs4") : new Answer.Failure("", true);
+    Answer states = new NfsMountStates(List.of(new NfsMountStates.Mount("/m", state, "")));
+    assertThat(
+            FakeQueries.check(
+                    new MountAnswers("client", "n:/a", "/m"),
+                    (host, query) -> query instanceof NodeQuery.Output ? found : states)
+                .getClass()
+                .getSimpleName())
+        .isEqualTo(verdict);
+  }
+}
