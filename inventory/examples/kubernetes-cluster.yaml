@@ -16,7 +16,7 @@ components:
       service_network: 10.96.0.0/16
       # By default, the nodes route to one another's pods. For a pod network such as Calico, Flannel or Cilium:
       # network: {file: calico.yaml, sha256: ...}
-      # For several control planes: the address of a load balancer in front of them.
+      # For several control planes: your load balancer, or a free address with virtual_address: true.
       # endpoint: 10.77.0.20:6443
 
 hosts:

@@ -7,11 +7,13 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
 import io.groundwork.agent.query.KubernetesQuery.RemoveNode;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.reset.ResetOperation;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
+import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.GitWorkTree;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,7 +203,10 @@ class KubernetesClusterTest {
     List.of("cp1", "cp2")
         .forEach(host -> cluster.facts(host).listener("", 6443, 9, "kube-apiserver", ""));
     cluster.facts("cp2").file("/proc/sys/net/ipv4/ip_forward", "1\n");
-    kubernetes.withThreeControlPlanes();
+    kubernetes
+        .withThreeControlPlanes()
+        .answers
+        .put(NodeQuery.Names.class, FakeAnswers.listings(Map.of("/data/a", "")));
     joinAll();
     addDrift("cp1", "former data of etcd", "no Kubernetes node", "no objects kubernetes-storage");
     scenario

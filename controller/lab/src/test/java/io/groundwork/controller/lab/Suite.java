@@ -104,6 +104,9 @@ public final class Suite {
   /** Kubernetes and what runs on it. */
   public static final String KUBERNETES = "kubernetes";
 
+  /** Three control planes behind a virtual address, with the user's own workload. */
+  public static final String CONTROL_PLANES = "control-planes";
+
   /** An upgrade of Kubernetes, and the renewal of its certificates. */
   public static final String KUBERNETES_UPGRADE = "kubernetes-upgrade";
 

@@ -48,7 +48,11 @@ class ExampleInventoriesTest {
   /** Returns all examples except those with secrets from the environment. */
   static List<Path> examples() throws IOException {
     try (Stream<Path> files = Files.list(EXAMPLES)) {
-      return files.filter(file -> !file.endsWith("sudo-password.yaml")).sorted().toList();
+      return files
+          .filter(file -> !file.endsWith("sudo-password.yaml"))
+          .map(file -> Files.isDirectory(file) ? file.resolve("hosts.yaml") : file)
+          .sorted()
+          .toList();
     }
   }
 

@@ -37,7 +37,11 @@ class KubernetesManifestsIT {
 
   private static List<Path> examples() throws IOException {
     try (Stream<Path> files = Files.list(Lab.sources().resolve("inventory/examples"))) {
-      return files.filter(file -> !workloads(file).isEmpty()).sorted().toList();
+      return files
+          .filter(Files::isRegularFile)
+          .filter(file -> !workloads(file).isEmpty())
+          .sorted()
+          .toList();
     }
   }
 

@@ -38,13 +38,10 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
         .toList();
   }
 
-  /**
-   * Returns the phases before kubeadm. While the address serves, keepalived restarts host by host.
-   */
+  /** Returns the phases before kubeadm. In a cluster, keepalived restarts host by host. */
   List<Phase> phases() {
     List<Keepalived> all = all();
-    boolean isHeld =
-        all.stream().anyMatch(each -> each.node().facts().addresses().contains(each.address()));
+    boolean serves = cluster.canBeAsked(planContext);
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     all.forEach(each -> work.put(each.node().name(), each.installation()));
     List<Phase> phases =
@@ -52,7 +49,7 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
     for (String host : work.keySet()) {
       phases.add(
           new Phase(KubeNode.NAME, "Start keepalived", Map.of(host, List.of(Keepalived.service())))
-              .withGates(isHeld ? List.of(new Held(host, all, true)) : List.of()));
+              .withGates(serves ? List.of(new Held(host, all, true)) : List.of()));
     }
     return all.isEmpty() ? List.of() : phases;
   }
@@ -67,19 +64,14 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
       if (each.device().isEmpty()) {
         new HostCheck(findings, each.node().name(), CHECK)
             .error(
-                "no interface is in a network with both "
-                    + each.node().host().address()
-                    + " and "
-                    + each.address(),
+                each.address() + " is not in the subnet of " + each.node().host().address(),
                 "a virtual address moves only within one subnet",
                 "Set endpoint to a free address of the control planes' subnet, or use a load balancer.");
       }
     }
   }
 
-  /**
-   * Debian enables the unit without a configuration, and EL brings an example without enabling it.
-   */
+  /** Debian enables the unit without a file, and EL brings a file without enabling it. */
   private void checkOwner(KubeNode node, HostCheck check) {
     Optional<String> instances = node.facts().text(Keepalived.INSTANCES);
     if (instances.isEmpty() || !node.has(Keepalived.ENABLED)) {
@@ -158,14 +150,15 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
           holders.add(each.node().name());
         }
       }
-      if (holders.isEmpty()) {
+      if (holders.isEmpty() && all.size() == all.get(0).controlPlanes().size()) {
         return new Verdict.NotYet(
             "no control plane has "
                 + address
                 + "; it takes a running keepalived beside a ready API server");
       }
-      String seen = address + " is on " + String.join(" and ", holders);
-      return holders.size() == 1 || isPrecondition
+      String place = holders.isEmpty() ? "no host that was reached" : String.join(" and ", holders);
+      String seen = address + " is on " + place;
+      return holders.size() <= 1 || isPrecondition
           ? new Verdict.Pass(seen)
           : new Verdict.NotYet(
               seen

@@ -94,7 +94,7 @@ class VirtualAddressTest {
   @Test
   void anAddressOfAnotherSubnetIsRefused() {
     cluster.set(CLUSTER + "endpoint", "10.78.0.10:6443");
-    assertThat(errors()).hasSize(3).allMatch(each -> each.contains("no interface"));
+    assertThat(errors()).hasSize(3).allMatch(each -> each.contains("not in the subnet"));
   }
 
   @Test
