@@ -75,6 +75,9 @@ record ImageRegistry(RegistryServer server, @Nullable HttpProxy proxy) {
             + (defaultScope.isEmpty() ? "" : "&scope=" + scope);
     HttpURLConnection response =
         request("GET", url(realm + (realm.contains("?") ? "&" : "?") + query), login);
+    if (response.getResponseCode() > HttpURLConnection.HTTP_FORBIDDEN) {
+      throw new IOException(realm + " responds with " + response.getResponseCode());
+    }
     if (response.getResponseCode() != HttpURLConnection.HTTP_OK) {
       return null;
     }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.groundwork.agent.TestFiles;
+import io.groundwork.agent.download.BasicLogin;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
+import io.groundwork.agent.query.SourceQuery.RegistryLogin;
+import io.groundwork.agent.query.SourceQuery.RegistryServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Asks a registry on this machine, which has open/kafka:4 and hands out tokens to everybody. */
 class ImageSourcesTest {
@@ -107,5 +112,22 @@ class ImageSourcesTest {
         "/etc/systemd/system/containerd.service.d/proxy.conf",
         "[Service]\nEnvironment=\"HTTPS_PROXY=http://proxy.example.net:3128\"\n");
     assertThat(search("open/kafka:3")).isInstanceOf(Answer.Text.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401, true", "429, false", "503, false"})
+  void onlyARefusalOfTheTokenServiceMeansAWrongPassword(int status, boolean isWrong) {
+    server.createContext(
+        "/token",
+        exchange -> {
+          exchange.sendResponseHeaders(status, -1);
+          exchange.close();
+        });
+    var own = new RegistryServer("http://" + registry + "/v2", "", new BasicLogin("u", "p"));
+
+    assertThat(
+            new ImageSources(root, new SystemCommands()).logIn(new RegistryLogin(own, null, 1000)))
+        .isInstanceOfSatisfying(
+            Answer.Failure.class, failure -> assertThat(failure.permanent()).isEqualTo(isWrong));
   }
 }
