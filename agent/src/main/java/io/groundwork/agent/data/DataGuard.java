@@ -37,8 +37,10 @@ public record DataGuard(DataRecord record) {
     Map<String, String> files = new LinkedHashMap<>();
     for (RecordedDirectory entry : record.entries()) {
       DataDirectory directory = entry.directory();
-      if (entry.isInUse() && directory.kind() != Kind.SCRATCH) {
-        files.put(PROGRAM, SCRIPT);
+      if (entry.isInUse() && (directory.kind() != Kind.SCRATCH || entry.isOnSeparateDisk())) {
+        if (directory.kind() != Kind.SCRATCH) {
+          files.put(PROGRAM, SCRIPT);
+        }
         files.put("/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN, dropIn(directory));
         if (entry.isOnSeparateDisk()) {
           files.put(DiskWait.PROGRAM, DISK_WAIT);
@@ -79,6 +81,10 @@ public record DataGuard(DataRecord record) {
 
   /** A unit must still start after /var/lib/groundwork was deleted. */
   private String dropIn(DataDirectory directory) {
+    if (directory.kind() == Kind.SCRATCH) {
+      return "# Written by Groundwork: the service waits for its disk.\n"
+          + afterMounts(directory.unit());
+    }
     String command = command(directory.unit());
     return "# Written by Groundwork: an empty directory must not be taken for the data.\n"
         + afterMounts(directory.unit())

@@ -299,6 +299,20 @@ class DataGuardTest {
   }
 
   @Test
+  void aWorkerWaitsForItsLateDiskButIsNotGuarded() throws IOException {
+    String unit = "kafka-connect.service";
+    var onDisk = entry(Kind.SCRATCH, unit, new FileSystemId("/data", "xfs", ""));
+    var onRoot = entry(Kind.SCRATCH, unit, new FileSystemId("/", "xfs", ""));
+
+    assertThat(new DataGuard(new DataRecord(List.of(onRoot))).files()).isEmpty();
+    assertThat(new DataGuard(new DataRecord(List.of(onDisk))).files())
+        .containsKeys(DiskWait.PROGRAM, DiskWait.TEMPLATE)
+        .extractingByKey("/etc/systemd/system/" + unit + ".d/" + DataGuard.DROP_IN)
+        .asString()
+        .endsWith("After=data.mount\nWants=groundwork-disk-wait@kafka-connect.service\n");
+  }
+
+  @Test
   void theNfsServerDoesNotWaitForAnNfsMount() throws IOException {
     RecordedDirectory export = entry(Kind.EXPORT, NFS, new FileSystemId("/mnt", "nfs4", ""));
 
