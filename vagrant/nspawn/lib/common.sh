@@ -35,8 +35,10 @@ need_packages() {
     ssh-keygen:openssh-client flock:util-linux mount:mount "$@"; do
     command -v "${pair%%:*}" >/dev/null || wanted+=("${pair##*:}")
   done
+  # The hosts are Debian's, also where this machine is not.
+  [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || wanted+=(debian-archive-keyring)
   [ ${#wanted[@]} -gt 0 ] || return 0
-  command -v apt-get >/dev/null || die 3 "these packages are missing, and so is apt-get: ${wanted[*]}" "Use Debian 12."
+  command -v apt-get >/dev/null || die 3 "these packages are missing, and so is apt-get: ${wanted[*]}" "Use Debian or Ubuntu."
   say "installing ${wanted[*]}"
   { apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install "${wanted[@]}"; } \
     >/dev/null || die 3 "apt-get could not install ${wanted[*]}" "See its output above."

@@ -32,10 +32,13 @@ class PrivateKeysTest {
     assertThat(Security.getProvider("BC")).isNull();
   }
 
-  /** Skips the test if a tool is not installed. If CI is set, the test fails instead. */
+  /**
+   * Skips the test if a tool is not installed. If GROUNDWORK_NO_SKIP is set, the test fails
+   * instead.
+   */
   private static void requireTool(String tool) {
     boolean here = Files.isExecutable(Path.of("/usr/bin", tool));
-    if (System.getenv("CI") != null) {
+    if (System.getenv("GROUNDWORK_NO_SKIP") != null) {
       assertThat(here).as(tool + " is installed").isTrue();
     }
     assumeTrue(here, "there is no " + tool + " (Debian: apt install openssh-client)");

@@ -39,8 +39,9 @@ final class LabExtension
     if (missing.isEmpty()) {
       return ConditionEvaluationResult.enabled("this machine can have a lab");
     }
-    if (System.getenv("CI") != null) {
-      throw new IllegalStateException("CI is set and lab tests cannot run: " + missing);
+    if (System.getenv("GROUNDWORK_NO_SKIP") != null) {
+      throw new IllegalStateException(
+          "GROUNDWORK_NO_SKIP is set and lab tests cannot run: " + missing);
     }
     if (context.getTestMethod().isEmpty()) {
       System.out.println("skipped " + context.getDisplayName() + ": " + missing);

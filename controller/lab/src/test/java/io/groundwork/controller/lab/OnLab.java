@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a test on real hosts, which receives a {@link Lab} as a parameter. If this machine cannot
- * run a lab, the test is skipped with the reason. If CI is set, it fails.
+ * run a lab, the test is skipped with the reason. If GROUNDWORK_NO_SKIP is set, it fails.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -109,17 +109,17 @@ public final class DemoCommand implements Callable<Integer> {
     private LabRequirements() {}
 
     /**
-     * Checks the requirements of the lab script: Debian and root.
+     * Checks the requirements of the lab script: root, and apt-get, with which it installs its
+     * other tools and fetches the packages of its hosts.
      *
      * @throws FailureException if one is missing
      */
     public static void mustHoldLabs() throws IOException {
-      Path osRelease = Path.of("/etc/os-release");
-      if (!Files.exists(osRelease) || !Files.readAllLines(osRelease).contains("ID=debian")) {
+      if (!Files.isExecutable(Path.of("/usr/bin/apt-get"))) {
         throw LabScript.unavailable(
             "labs are not supported on this machine",
-            "not a Debian system (" + osRelease + ")",
-            "Use a Debian 12 machine; a virtual machine is sufficient.");
+            "there is no apt-get, which fetches the packages of the hosts",
+            "Use Debian or Ubuntu; a virtual machine is sufficient.");
       }
       if (!Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))) {
         throw LabScript.unavailable(

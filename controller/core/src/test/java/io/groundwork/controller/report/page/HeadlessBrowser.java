@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Runs Debian's chromium in headless mode. As a test condition it skips tests with a one-line
- * reason if chromium is not installed; if CI is set, they fail.
+ * reason if chromium is not installed; if GROUNDWORK_NO_SKIP is set, they fail.
  */
 public final class HeadlessBrowser implements ExecutionCondition {
   private static final long TIMEOUT_SECONDS = 120;
@@ -33,8 +33,9 @@ public final class HeadlessBrowser implements ExecutionCondition {
       return ConditionEvaluationResult.enabled("there is chromium");
     }
     String missing = "there is no chromium (Debian: apt install chromium)";
-    if (System.getenv("CI") != null) {
-      throw new IllegalStateException("CI is set and pages cannot be tested: " + missing);
+    if (System.getenv("GROUNDWORK_NO_SKIP") != null) {
+      throw new IllegalStateException(
+          "GROUNDWORK_NO_SKIP is set and pages cannot be tested: " + missing);
     }
     if (context.getTestMethod().isEmpty()) {
       System.out.println("skipped " + context.getDisplayName() + ": " + missing);
