@@ -131,13 +131,13 @@ final class InitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path file = Path.of(options.inventory == null ? GlobalOptions.HOSTS_YAML : options.inventory);
-    byte[] text;
+    String text;
     StarterAnsible ansible;
     try {
       ansible = from == null ? null : readAnsible(from, file);
       text = text(file, ansible);
-      requireValid(new String(text, StandardCharsets.UTF_8), ansible);
-      write(file, text);
+      requireValid(text, ansible);
+      write(file, schemaLine() + text);
     } catch (FailureException e) {
       Terminal.warn(e.allFailures());
       return e.failure().exitCode();
@@ -152,7 +152,7 @@ final class InitCommand implements Callable<Integer> {
       ansible.notes().forEach(Terminal::sayWrapped);
     }
     String option = file.equals(Path.of(GlobalOptions.HOSTS_YAML)) ? "" : " -i " + file;
-    if (new String(text, StandardCharsets.UTF_8).contains("<")) {
+    if (text.contains("<")) {
       Terminal.sayWrapped(
           "Wrote " + file + ". Replace the values that are marked <...>, then run:");
       Terminal.say("  groundwork validate" + option);
@@ -217,9 +217,9 @@ final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private byte[] text(Path file, @Nullable StarterAnsible ansible) throws IOException {
+  private String text(Path file, @Nullable StarterAnsible ansible) throws IOException {
     if (inspect) {
-      return inspected(file, ansible).getBytes(StandardCharsets.UTF_8);
+      return inspected(file, ansible);
     }
     if (key != null || knownHosts != null) {
       throw new InvalidInputException(
@@ -228,17 +228,15 @@ final class InitCommand implements Callable<Integer> {
           "Add --inspect, or leave them out.");
     }
     if (ansible != null) {
-      return ansible.text(sudo(), archives).getBytes(StandardCharsets.UTF_8);
+      return ansible.text(sudo(), archives);
     }
     if (vagrant != null) {
       return new StarterVagrant(new ComponentRegistry().schemas(), roles(), archives)
-          .text(vagrant, hosts, file)
-          .getBytes(StandardCharsets.UTF_8);
+          .text(vagrant, hosts, file);
     }
     return hosts.isEmpty()
-        ? starter()
-        : StarterInventory.text(new ComponentRegistry().schemas(), hosts, roles(), archives)
-            .getBytes(StandardCharsets.UTF_8);
+        ? new String(starter(), StandardCharsets.UTF_8)
+        : StarterInventory.text(new ComponentRegistry().schemas(), hosts, roles(), archives);
   }
 
   private String inspected(Path file, @Nullable StarterAnsible ansible) throws IOException {
@@ -288,11 +286,17 @@ final class InitCommand implements Callable<Integer> {
     return value == null ? "" : " " + name + " " + Format.shellWord(value.toString());
   }
 
-  private void write(Path file, byte[] text) throws IOException {
+  /** Returns the comment that leads editors to the JSON Schema of this build. */
+  private static String schemaLine() {
+    Path schema = Path.of(System.getProperty("groundwork.home", ""), "hosts.schema.json");
+    return Files.exists(schema) ? "# yaml-language-server: $schema=" + schema.toUri() + "\n" : "";
+  }
+
+  private void write(Path file, String text) throws IOException {
     if (force) {
-      Files.write(file, text);
+      Files.writeString(file, text);
     } else {
-      Files.write(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+      Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
   }
 

@@ -135,6 +135,8 @@ class PackagesIT {
     assertThat(lab.on("node1", "sudo ls /root/.cache/groundwork/runtime").exit()).isNotZero();
     assertThat(lab.asRoot("node1", "head -1 /usr/lib/groundwork/docs/guides/inventory.md"))
         .startsWith("#");
+    assertThat(lab.asRoot("node1", "cd $(mktemp -d); groundwork init >&2; head -1 hosts.yaml"))
+        .contains("# yaml-language-server: $schema=file:///usr/lib/groundwork/hosts.schema.json");
     lab.asRoot("node1", "dpkg -r groundwork >&2; [ ! -e /usr/lib/groundwork ]");
 
     copy(release, ".rpm", lab.directory().resolve("nodes/node2/root/srv"));
