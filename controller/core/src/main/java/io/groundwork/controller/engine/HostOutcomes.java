@@ -55,7 +55,7 @@ public final class HostOutcomes {
   }
 
   /** Returns the hosts grouped by their state. */
-  synchronized HostStates hostStates() {
+  public synchronized HostStates hostStates() {
     List<String> complete = new ArrayList<>();
     List<String> partial = new ArrayList<>();
     List<String> untouched = new ArrayList<>();

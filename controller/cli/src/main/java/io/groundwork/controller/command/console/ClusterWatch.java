@@ -4,19 +4,15 @@ import io.groundwork.agent.query.KafkaUsage;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.command.status.CheckResults;
+import io.groundwork.controller.command.status.KeptConnections;
 import io.groundwork.controller.command.status.MachineReading;
 import io.groundwork.controller.command.status.StatusReader;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.engine.Cancellation;
-import io.groundwork.controller.engine.Cancellation.CancelReason;
 import io.groundwork.controller.engine.HostExecutor;
-import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.RunInputs;
-import io.groundwork.controller.engine.SessionPool;
 import io.groundwork.controller.engine.facts.DescribedArchives;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
@@ -26,11 +22,8 @@ import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.report.console.ClusterPicture;
 import io.groundwork.controller.report.console.UsageHistory;
 import io.groundwork.controller.report.history.RunLogs;
-import io.groundwork.inventory.Host;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,11 +43,10 @@ final class ClusterWatch implements AutoCloseable {
   private final RunContext run;
   private final RunLogs runLogs;
   private final EventMasker masker;
-  private final Map<String, KeptConnection> connections = new HashMap<>();
+  private final KeptConnections connections;
   private final RepeatedQuestion checks;
   private final RepeatedQuestion usage;
   private final CompletableFuture<Void> firstAnswers = new CompletableFuture<>();
-  private volatile Cancellation looking = new Cancellation();
   private volatile UsageHistory history = UsageHistory.EMPTY;
   private volatile @Nullable MachineReading machines;
 
@@ -64,18 +56,12 @@ final class ClusterWatch implements AutoCloseable {
     this.masker = new EventMasker(InventorySecrets.mask(run.runInputs().inventory()));
     this.checks = new RepeatedQuestion(run.executor());
     this.usage = new RepeatedQuestion(run.executor());
-    for (Host host : run.runInputs().inventory().hosts().values()) {
-      KeptConnection connection =
-          new KeptConnection(
-              host, run.runInputs().connector(), run.executor(), pace, this::abandonLook);
-      connections.put(host.name(), connection);
-    }
-    connections.values().forEach(KeptConnection::start);
+    this.connections = new KeptConnections(run, pace.refresh(), pace.silence());
   }
 
   /** Ends a look that waits for the facts of a host. */
   void abandonLook() {
-    looking.cancel(CancelReason.FAILED);
+    connections.abandonReading();
   }
 
   /** Returns the machines and the lines of status, without secrets; null before the first look. */
@@ -200,31 +186,18 @@ final class ClusterWatch implements AutoCloseable {
             : history.failed(masker.output(answer.why()));
   }
 
-  /** Returns a context of its own, so that nothing piles up in the run's, and no loss ends it. */
   private RunContext newLook(List<Event.Failed> failures) {
-    RunInputs inputs =
-        run.withConnector(host -> Objects.requireNonNull(connections.get(host.name())).session())
-            .runInputs()
-            .withEvents(
-                event -> {
-                  if (event instanceof Event.Failed failed) {
-                    failures.add(failed);
-                  }
-                });
-    looking = new Cancellation();
-    return new RunContext(
-        inputs,
-        run.scope(),
-        run.executor(),
-        new SessionPool(inputs.connector(), inputs.inventory()),
-        new HostOutcomes(run.changeableHosts()),
-        run.passedGates(),
-        looking);
+    return connections.newReading(
+        run,
+        event -> {
+          if (event instanceof Event.Failed failed) {
+            failures.add(failed);
+          }
+        });
   }
 
   @Override
   public void close() {
-    HostExecutor.awaitAll(
-        connections.values().stream().map(each -> run.executor().start(each::close)).toList());
+    connections.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.console;
 
+import io.groundwork.controller.command.status.LoginLimit;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.engine.RunContext;

@@ -33,6 +33,7 @@ import picocli.CommandLine.ParentCommand;
     })
 public final class StatusCommand implements Callable<Integer> {
   private static final Duration BETWEEN = Duration.ofSeconds(2);
+  private static final Duration SILENCE = Duration.ofSeconds(4);
 
   @ParentCommand private GlobalOptions options = new GlobalOptions();
 
@@ -53,8 +54,13 @@ public final class StatusCommand implements Callable<Integer> {
     if (!watch) {
       return new CommandExecution(options, CommandKind.STATUS).run(operation);
     }
+    try (StatusWatch kept = new StatusWatch(operation, BETWEEN, SILENCE)) {
+      return repeat(kept);
+    }
+  }
+
+  private int repeat(StatusWatch operation) throws InterruptedException {
     while (true) {
-      // Connects anew each time, so that hosts that come back are seen.
       CommandExecution look = new CommandExecution(options, CommandKind.WATCH);
       int exit = look.run(operation);
       if (exit == ExitCodes.BAD_INPUT || exit == ExitCodes.INTERNAL_ERROR) {

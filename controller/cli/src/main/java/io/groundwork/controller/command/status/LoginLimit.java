@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.console;
+package io.groundwork.controller.command.status;
 
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.Session;
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * A host that has accepted the login before gets one more attempt after a minute: while it boots,
  * it refuses all users but root. A rejected password is final.
  */
-final class LoginLimit implements Connector {
+public final class LoginLimit implements Connector {
   private static final Duration BOOT = Duration.ofMinutes(1);
 
   private final Connector connector;
@@ -28,7 +28,7 @@ final class LoginLimit implements Connector {
 
   private record RefusedLogin(SessionException failure, long atNanos, boolean isFinal) {}
 
-  LoginLimit(Connector connector, LongSupplier nanos) {
+  public LoginLimit(Connector connector, LongSupplier nanos) {
     this.connector = connector;
     this.nanos = nanos;
   }
@@ -49,7 +49,7 @@ final class LoginLimit implements Connector {
         throw e;
       }
       boolean isFinal = !accepting.remove(host.name()) || e instanceof RejectedPasswordException;
-      String next = e.nextStep().strip() + (isFinal ? " Then start the console again." : "");
+      String next = e.nextStep().strip() + (isFinal ? " Then start the command again." : "");
       SessionException failure = e.withNextStep(next);
       refused.put(host.name(), new RefusedLogin(failure, nanos.getAsLong(), isFinal));
       throw failure;

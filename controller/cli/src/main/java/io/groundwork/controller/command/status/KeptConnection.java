@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.console;
+package io.groundwork.controller.command.status;
 
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.engine.HostExecutor;
@@ -31,7 +31,8 @@ final class KeptConnection {
   private final Host host;
   private final Connector connector;
   private final HostExecutor executor;
-  private final ConsolePace pace;
+  private final Duration refresh;
+  private final Duration silence;
   private final Runnable onSilence;
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -44,11 +45,17 @@ final class KeptConnection {
    * @param onSilence runs when the host has stopped answering, to end waits for it
    */
   KeptConnection(
-      Host host, Connector connector, HostExecutor executor, ConsolePace pace, Runnable onSilence) {
+      Host host,
+      Connector connector,
+      HostExecutor executor,
+      Duration refresh,
+      Duration silence,
+      Runnable onSilence) {
     this.host = host;
     this.connector = connector;
     this.executor = executor;
-    this.pace = pace;
+    this.refresh = refresh;
+    this.silence = silence;
     this.onSilence = onSilence;
   }
 
@@ -75,7 +82,7 @@ final class KeptConnection {
   }
 
   private void keep() {
-    Duration pause = pace.refresh();
+    Duration pause = refresh;
     do {
       try (Session session = executor.runWithHostLimit(() -> connector.open(host))) {
         open = session;
@@ -95,7 +102,7 @@ final class KeptConnection {
 
   private SessionException asLoss(FailureException e) {
     if (open != null) {
-      // Its own advice is to run the command again, which the console does by itself.
+      // Its own advice is to run the command again, but this connects again by itself.
       return new SessionException(host.name(), e).withNextStep(CHECK_HOST);
     }
     return e instanceof SessionException loss ? loss : new SessionException(host.name(), e);
@@ -103,14 +110,14 @@ final class KeptConnection {
 
   private Duration pauseAfter(FailureException failure, Duration before) {
     if (failure instanceof NoAnswerException || before.isZero()) {
-      return pace.refresh();
+      return refresh;
     }
     Duration twice = before.multipliedBy(2);
     return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
   }
 
   private void watch(Session session) {
-    int millis = (int) pace.silence().toMillis();
+    int millis = (int) silence.toMillis();
     do {
       publish(CompletableFuture.completedFuture(session));
       CompletableFuture<?> time = executor.start(() -> session.ask(new NodeQuery.Clock(millis)));
@@ -121,14 +128,14 @@ final class KeptConnection {
         onSilence.run();
         Object unused = HostExecutor.join(time);
       }
-    } while (!isClosedWithin(pace.refresh().dividedBy(2)));
+    } while (!isClosedWithin(refresh.dividedBy(2)));
   }
 
   private SessionException silence() {
     return new NoAnswerException(
         host.name(),
         "does not answer",
-        "its open connection has been silent for " + pace.silence().toSeconds() + " s",
+        "its open connection has been silent for " + silence.toSeconds() + " s",
         CHECK_HOST);
   }
 

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.console;
+package io.groundwork.controller.command.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.Session;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,8 @@ class KeptConnectionTest {
               PlanContextBuilder.kafka4().host("node1"),
               slow,
               oneFork,
-              ConsolePace.USUAL,
+              Duration.ofSeconds(2),
+              Duration.ofSeconds(4),
               () -> {});
       connection.start();
       begun.join();

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.console;
+package io.groundwork.controller.command.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,9 +45,9 @@ class LoginLimitTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LOGIN_REFUSED, false, 1, Next. Then start the console again.",
-    "SUDO_PASSWORD, false, 1, Next. Then start the console again.",
-    "LOGIN_REFUSED, true, 2, Next. Then start the console again.",
+    "LOGIN_REFUSED, false, 1, Next. Then start the command again.",
+    "SUDO_PASSWORD, false, 1, Next. Then start the command again.",
+    "LOGIN_REFUSED, true, 2, Next. Then start the command again.",
     "OTHER, false, 30, Next."
   })
   void onlyRefusedLoginsAreNotRepeated(
