@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A component whose members run as the unit NAME.service. Encryption, metrics and the care of hosts
- * ask it what it is. None of its own methods has a default, so that a new service cannot be
- * forgotten.
+ * ask it what it is. What every service must answer has no default, so that it cannot be forgotten.
  */
 public interface MemberComponent extends ClusteredComponent {
   /** All of them in the order of their names, only for what this interface declares. */

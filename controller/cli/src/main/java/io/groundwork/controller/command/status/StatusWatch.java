@@ -41,7 +41,7 @@ final class StatusWatch implements Operation, AutoCloseable {
       run.throwIfCancelled();
       CompletableFuture<Void> done = run.executor().start(() -> status.run(reading));
       reading.cancellation().onCancel(() -> done.cancel(true));
-      done.handle((result, failure) -> result).join();
+      done.exceptionally(thrownBelow -> null).join();
       if (!reading.cancellation().isInterrupted()) {
         events.forEach(run::report);
         reading.sessionPool().unreportedLosses().forEach(loss -> run.report(loss.failure()));
