@@ -89,7 +89,7 @@ usual_count() {
 
 defaults() {
   setting=([subnet]='' [user]=vagrant [ssh-port]=22 [sudo-password]=no [root-login]=no [include]='' [count]=0
-    [family]=debian [repository]=no [kubernetes-version]='' [hostname]='full,full,localhost' [small-root]=no [dead-mirrors]=no [cis]=no)
+    [family]=debian [repository]=no [kubernetes-version]='' [hostname]='full,full,localhost' [small-root]=no [dead-mirrors]=no [cis]=no [used]=no)
 }
 
 check_settings() {
@@ -109,6 +109,10 @@ check_settings() {
     die 5 "'${setting[hostname]}' is not a valid list for --hostname" "Write full or localhost, or several, separated by commas."
   [[ ${setting[family]} == *rpm* || ${setting[small-root]}${setting[dead-mirrors]}${setting[cis]} != *yes* ]] ||
     die 5 "--small-root, --dead-mirrors and --cis are only for hosts of the family rpm" "Add --family rpm."
+  if [ "${setting[used]}" = yes ]; then
+    [ "${setting[family]}" = kubernetes ] || die 5 "--used is only for hosts of the family kubernetes" "Add --kubernetes."
+    setting[repository]=yes
+  fi
   [[ ${setting[cis]} = no || ${setting[root-login]} = no ]] || die 5 "--cis forbids root's login" "Leave out --root-login."
   [[ ${setting[include]} =~ ^[a-z0-9.+,-]*$ ]] || die 5 "'${setting[include]}' is not a valid list of packages" "Write package names, separated by commas."
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the times at the start of log lines, which name no time zone. */
@@ -23,10 +24,12 @@ final class LogTimes {
   private static final long WRITE_MILLIS = 10_000;
 
   private final ZoneId zone;
+  private final long writtenMillis;
   private String minute = "none";
   private long minuteMillis;
 
-  private LogTimes(ZoneId zone) {
+  private LogTimes(ZoneId zone, long writtenMillis) {
+    this.writtenMillis = writtenMillis;
     this.zone = zone;
   }
 
@@ -38,7 +41,7 @@ final class LogTimes {
       throws IOException {
     file.position(Math.max(0, file.size() - LineReader.MOST_LINE_BYTES));
     byte[] end = Channels.newInputStream(file).readNBytes(LineReader.MOST_LINE_BYTES);
-    LogTimes utc = new LogTimes(ZoneOffset.UTC);
+    LogTimes utc = new LogTimes(ZoneOffset.UTC, writtenMillis);
     long last =
         new String(end, StandardCharsets.ISO_8859_1)
             .lines()
@@ -49,13 +52,13 @@ final class LogTimes {
     if (last == NONE
         || Math.abs(ahead - rounded) > WRITE_MILLIS
         || Math.abs(rounded) > MOST_ZONE_MILLIS) {
-      return new LogTimes(hostZone);
+      return new LogTimes(hostZone, writtenMillis);
     }
     ZoneOffset offset = ZoneOffset.ofTotalSeconds((int) (rounded / 1000));
     // The host's zone also knows when summer time began.
     boolean isOfHost =
         hostZone.getRules().getOffset(Instant.ofEpochMilli(writtenMillis)).equals(offset);
-    return new LogTimes(isOfHost ? hostZone : offset);
+    return new LogTimes(isOfHost ? hostZone : offset, writtenMillis);
   }
 
   /** Returns the time of a line since the epoch, or {@link #NONE}. */
@@ -66,8 +69,10 @@ final class LogTimes {
     if (!line.startsWith(minute)) {
       String text = line.substring(0, "0000-00-00 00:00".length());
       try {
-        minuteMillis =
-            LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone).toInstant().toEpochMilli();
+        ZonedDateTime time = LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone);
+        // In the hour that repeats after summer time, --since must not drop the new entries.
+        long later = time.withLaterOffsetAtOverlap().toInstant().toEpochMilli();
+        minuteMillis = later <= writtenMillis ? later : time.toInstant().toEpochMilli();
       } catch (DateTimeException e) {
         return NONE;
       }

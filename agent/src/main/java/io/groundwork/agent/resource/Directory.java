@@ -6,6 +6,7 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.FoundRecord.State;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.FileModes;
@@ -14,9 +15,11 @@ import io.groundwork.agent.resource.files.ParentDirectories;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.resource.takeover.DataOwner;
+import io.groundwork.agent.resource.takeover.FormerOwner;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +97,8 @@ public record Directory(
     }
     Ownership wanted = Ownership.of(node, owner, group);
     PathStatus seen = node.stat(path);
+    FoundRecord.beforeChange(
+        node, path, seen, new FormerOwner(wanted.uid(), wanted.gid(), wantedMode(seen)));
     if (seen == null) {
       ParentDirectories.make(node, path);
       node.makeDirectory(path, wanted.uid(), wanted.gid(), wantedMode(seen));
@@ -170,7 +175,8 @@ public record Directory(
 
   /**
    * Removes a directory that Groundwork created. A directory with content is removed only if {@code
-   * content} allows it. A mount point and its mount are kept; only the content is removed.
+   * content} allows it. A mount point is kept, as is a directory that an install has found; only
+   * the content is removed.
    *
    * @param path absolute
    * @param content whether to delete all content, too: for caches, and for data that the user named
@@ -188,9 +194,10 @@ public record Directory(
       if (seen == null || !seen.isDirectory()) {
         return Drift.NONE;
       }
-      if (isMount(node, path)) {
+      if (stays(node)) {
+
         return content && !inside(node).isEmpty()
-            ? Drift.described("content", "all files in it; the mount remains", "")
+            ? Drift.described("content", "all files in it; the directory remains", "")
             : Drift.NONE;
       }
       if (node.list(path).isEmpty()) {
@@ -201,6 +208,11 @@ public record Directory(
           : Drift.NONE;
     }
 
+    private boolean stays(NodeView node) throws IOException {
+      State found = FoundRecord.read(node).state(path);
+      return found == State.KEPT || found == State.CHANGED || isMount(node, path);
+    }
+
     /** Returns the content except lost+found, which belongs to the file system. */
     private List<String> inside(NodeView node) throws IOException {
       return node.list(path).stream().filter(name -> !name.equals("lost+found")).toList();
@@ -209,7 +221,7 @@ public record Directory(
     @Override
     public void apply(Node node, Drift drift) throws IOException {
       RecordedData.forget(node, path);
-      if (isMount(node, path)) {
+      if (stays(node)) {
         for (String name : inside(node)) {
           TreeRemoval.removeTree(node, path + "/" + name);
         }
@@ -217,6 +229,9 @@ public record Directory(
         TreeRemoval.removeEmpty(node, path);
       } else if (content) {
         TreeRemoval.removeTree(node, path);
+      }
+      if (FoundRecord.read(node).state(path) == State.OWN && node.stat(path) == null) {
+        FoundRecord.put(node, Map.of(path, State.UNKNOWN));
       }
     }
   }

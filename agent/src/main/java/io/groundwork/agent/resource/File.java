@@ -12,6 +12,7 @@ import io.groundwork.agent.resource.files.Ownership;
 import io.groundwork.agent.resource.files.PemText;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.system.Systemctl;
+import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -133,6 +134,9 @@ public record File(
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     Ownership wanted = Ownership.of(node, owner, group);
+    if (hasMark(content) && isOperators(node)) {
+      FileBackup.keep(node, path);
+    }
     // Write a new file even if only owner or mode differ. Changing the owner of the existing file
     // would be unsafe, since the user of a service may have replaced it.
     node.write(
@@ -141,6 +145,14 @@ public record File(
         wanted.uid(),
         wanted.gid(),
         FileModes.parse(mode));
+  }
+
+  private boolean isOperators(NodeView node) throws IOException {
+    PathStatus seen = node.stat(path);
+    return seen != null
+        && seen.size() > 0
+        && !path.startsWith(RecordStore.FOLDER)
+        && !hasMark(node.textIfFile(path, BEGINNING));
   }
 
   /**

@@ -5,19 +5,19 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.SavedState;
+import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * A backup of a file from before Groundwork first wrote it, beside it with the suffix {@code
- * .before-groundwork}. An existing backup is never overwritten.
+ * .before-groundwork}. It is for files without {@link File#MARK}; {@link File} backs up the others
+ * itself. The node keeps a record of files that did not exist before.
  *
  * @param path the file that Groundwork is about to write
- * @param mark a text that only content written by Groundwork has; empty if there is none. The node
- *     then keeps a record of files that did not exist before.
  */
-public record FileBackup(String path, String mark) implements Resource {
+public record FileBackup(String path) implements Resource {
   public static final String ENDING = ".before-groundwork";
   private static final String COPY = "copy of the current ";
   private static final String NO_FILE = "no file before Groundwork";
@@ -35,12 +35,12 @@ public record FileBackup(String path, String mark) implements Resource {
 
   @Override
   public List<Resource> revert(RevertContext context) {
-    return mark.isEmpty() ? List.of(new File.Reverted(record(), NO_FILE)) : List.of();
+    return List.of(new File.Reverted(record(), NO_FILE));
   }
 
   @Override
   public String records() {
-    return mark.isEmpty() ? RevertContext.BEFORE : "";
+    return RevertContext.BEFORE;
   }
 
   private String record() {
@@ -53,52 +53,43 @@ public record FileBackup(String path, String mark) implements Resource {
 
   @Override
   public Drift observe(NodeView node) throws IOException {
-    PathStatus seen = node.stat(path);
-    if (mark.isEmpty()) {
-      boolean isKnown = node.stat(record()) != null || node.stat(path + ENDING) != null;
-      return isKnown
-          ? Drift.NONE
-          : seen == null
-              ? Drift.described("present", "", NO_FILE)
-              : Drift.described("present", "", COPY + "%s", path);
-    }
-    if (seen == null || !seen.isFile() || node.stat(path + ENDING) != null) {
+    if (node.stat(record()) != null || node.stat(path + ENDING) != null) {
       return Drift.NONE;
     }
-    String text = node.text(path, MOST);
-    return text.contains(mark) ? Drift.NONE : Drift.described("present", "", COPY + "%s", path);
+    return node.stat(path) == null
+        ? Drift.described("present", "", NO_FILE)
+        : Drift.described("present", "", COPY + "%s", path);
   }
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-    PathStatus seen = node.stat(path);
-    if (seen != null && seen.isFile()) {
-      keep(node, path, seen);
-    } else if (mark.isEmpty()) {
+    if (node.stat(path) != null) {
+      keep(node, path);
+    } else {
       SavedState.write(node, recordName(), NO_FILE);
     }
   }
 
   /** Restores the backup, or deletes the file if there is no backup. */
   static void giveBack(Node node, String path) throws IOException {
-    PathStatus former = node.stat(path + ENDING);
-    if (former == null) {
+    if (node.stat(path + ENDING) == null) {
       node.delete(path);
-      return;
+    } else {
+      TreeRemoval.rename(node, path + ENDING, path);
     }
-    node.write(path, node.read(path + ENDING, MOST), former.uid(), former.gid(), former.mode());
-    node.delete(path + ENDING);
   }
 
-  /** Copies the file, unless a backup exists. */
-  static void keep(Node node, String path, PathStatus seen) throws IOException {
-    if (node.stat(path + ENDING) != null) {
-      return;
+  /** Makes the present file or link the backup. An older backup gets its time into its name. */
+  static void keep(Node node, String path) throws IOException {
+    PathStatus seen = node.stat(path);
+    PathStatus older = node.stat(path + ENDING);
+    if (older != null) {
+      TreeRemoval.rename(node, path + ENDING, path + "." + older.mtimeMillis() + ENDING);
     }
-    if (seen.size() > MOST) {
-      throw new IOException(
-          path + " is larger than " + MOST + " bytes; move it away if it is not needed");
+    if (seen != null && seen.isFile() && seen.size() <= MOST) {
+      node.write(path + ENDING, node.read(path, MOST), seen.uid(), seen.gid(), seen.mode());
+    } else {
+      TreeRemoval.rename(node, path, path + ENDING);
     }
-    node.write(path + ENDING, node.read(path, MOST), seen.uid(), seen.gid(), seen.mode());
   }
 }

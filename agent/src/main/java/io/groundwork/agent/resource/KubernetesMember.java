@@ -60,7 +60,7 @@ public record KubernetesMember(
    */
   public static final String LAST_CERTIFICATE = "kubelet-client-current.pem";
 
-  private static final String KUBELET = "/etc/kubernetes/kubelet.conf";
+  static final String KUBELET = "/etc/kubernetes/kubelet.conf";
 
   private static final List<String> LAST_OF_INIT = List.of("addon", "all");
   private static final List<String> LAST_OF_JOIN =

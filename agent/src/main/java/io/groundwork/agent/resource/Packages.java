@@ -152,7 +152,7 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
     return String.join(" and ", versions);
   }
 
-  private static String heldInAnother(String manager, Wanted wanted, String seen) {
+  static String heldInAnother(String manager, Wanted wanted, String seen) {
     return "package "
         + wanted.name()
         + " is held at version "

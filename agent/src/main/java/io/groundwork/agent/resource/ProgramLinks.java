@@ -61,8 +61,9 @@ public record ProgramLinks(String tree, String directory, List<String> names) im
     for (Map.Entry<String, String> program : programs(node).entrySet()) {
       String link = directory + "/" + program.getKey();
       PathStatus seen = node.stat(link);
-      if (seen != null && seen.isFile()) {
-        FileBackup.keep(node, link, seen);
+      String versions = tree.substring(0, tree.lastIndexOf('/') + 1);
+      if (seen != null && !(seen.isLink() && node.readLink(link).startsWith(versions))) {
+        FileBackup.keep(node, link);
       }
       node.link(link, program.getValue());
     }

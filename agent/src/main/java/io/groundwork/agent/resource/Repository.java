@@ -73,6 +73,9 @@ public record Repository(
   public Drift observe(NodeView node) throws IOException {
     List<Difference> differences = new ArrayList<>();
     String manager = manager(node);
+    if (AptSources.have(node, this)) {
+      return node.isFile(aptSource()) ? Drift.of("present", aptSource(), "") : Drift.NONE;
+    }
     if (downloadsKey(manager) && node.stat(aptKey()) == null) {
       differences.add(new Difference("key", "", key));
     }
@@ -85,6 +88,10 @@ public record Repository(
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     String manager = manager(node);
+    if (AptSources.have(node, this)) {
+      node.delete(aptSource());
+      return;
+    }
     if (downloadsKey(manager)) {
       downloadKey(node);
     }

@@ -115,9 +115,8 @@ public record SwapOff(String reason) implements Resource {
    */
   private static void mask(Node node, String unit) throws IOException {
     String path = SwapUnits.OWN + unit;
-    PathStatus seen = node.stat(path);
-    if (seen != null && seen.isFile()) {
-      FileBackup.keep(node, path, seen);
+    if (node.isFile(path)) {
+      FileBackup.keep(node, path);
     }
     node.link(path, "/dev/null");
   }

@@ -72,6 +72,15 @@ public final class TrialInstallation {
       if (state.manager().isEmpty()) {
         return PackageOffer.refused("this system has neither apt, dnf nor yum");
       }
+      for (Wanted each : missing) {
+        String seen = versions.get(each.name());
+        // Only the upgrade of a node lifts holds.
+        if (seen != null
+            && state.held().contains(each.name())
+            && !view.isFile(KubernetesMember.KUBELET)) {
+          return PackageOffer.refused(Packages.heldInAnother(state.manager(), each, seen));
+        }
+      }
       Path work = Files.createTempDirectory(root.resolve("var/tmp"), "groundwork-packages");
       try {
         copySettings(state.manager(), work);
@@ -118,7 +127,9 @@ public final class TrialInstallation {
       for (PlannedRepository each : repositories) {
         Repository repository =
             new Repository(each.name(), each.url(), each.key(), each.suites(), each.components());
-        repository.writeCopy(manager, work.resolve("sources"), work, commands);
+        if (!AptSources.have(view, repository)) {
+          repository.writeCopy(manager, work.resolve("sources"), work, commands);
+        }
         tool.requireKey(isolated, repository);
       }
       return tool.simulate(view, isolated, missing);

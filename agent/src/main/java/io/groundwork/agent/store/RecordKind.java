@@ -13,6 +13,7 @@ public enum RecordKind {
   HOSTS("hosts", 1),
   INVENTORIES("inventories", 1),
   GATES("gates", 1),
+  FOUND("found", 1),
   CREDENTIALS("credentials", 2),
   RETIRED_KEYS("retired-keys", 1),
   DATA("data", 1),

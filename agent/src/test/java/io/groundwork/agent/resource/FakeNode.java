@@ -45,7 +45,8 @@ public final class FakeNode extends GoldenCaseState implements Node {
     if (files.containsKey(path)) {
       return files.get(path).pathStatus();
     }
-    if (!path.equals(DataRecord.PATH) && !path.startsWith(DataRecord.PATH + "-logs.")) {
+    if (!List.of(DataRecord.PATH, FoundRecord.PATH, "/etc/apt/sources.list.d").contains(path)
+        && !path.startsWith(DataRecord.PATH + "-logs.")) {
       fact("absent " + path);
     }
     return null;
@@ -261,7 +262,11 @@ public final class FakeNode extends GoldenCaseState implements Node {
 
   @Override
   public boolean rename(String path, String to) {
-    throw new AssertionError("not scripted: rename " + path);
+    steps.add("rename " + path + " " + to);
+    files.put(to, file(path));
+    files.remove(path);
+    facts.put("absent " + path, "");
+    return true;
   }
 
   @Override

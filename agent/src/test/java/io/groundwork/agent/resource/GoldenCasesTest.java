@@ -48,6 +48,8 @@ public class GoldenCasesTest {
         .filter(
             kind ->
                 !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))
+        .filter(
+            kind -> kind.getNestHost() != FoundState.class) // FoundStateTest spans several runs.
         .filter(kind -> kind != MetadataReplaced.class) // MetadataReplacedTest moves real files.
         .flatMap(kind -> cases(name(kind)));
   }

@@ -31,7 +31,7 @@ final class RecordedResources {
           new Firewall(List.of("9092/tcp 10.77.0.11"), true),
           new KernelModule("br_netfilter", true),
           new SwapOff("Kubernetes wants none"),
-          new FileBackup("/etc/own.conf", ""),
+          new FileBackup("/etc/own.conf"),
           new ContainerImages("images.tar", "sha512", Tarball.sha512(IMAGES), 4),
           new Group("zookeeper"),
           new ZooKeeperSuperUser(

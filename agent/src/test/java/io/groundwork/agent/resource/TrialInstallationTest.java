@@ -2,6 +2,7 @@ package io.groundwork.agent.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.TestFiles;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer.PackageOffer;
@@ -49,5 +50,23 @@ class TrialInstallationTest {
     assertThat(answer).isEqualTo(PackageOffer.of(Map.of("conntrack", "1.4")));
     assertThat(withOwnDirectory).anyMatch(line -> line.contains(" --simulate "));
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  @Test
+  void aHoldAtAnotherVersionIsNamedUnlessANodeIsUpgraded() throws IOException {
+    TestFiles.put(root, "/usr/bin/apt-get", "");
+    TestFiles.put(
+        root,
+        "/var/lib/dpkg/status",
+        "Package: conntrack\nStatus: hold ok installed\nArchitecture: all\nVersion: 1.3\n\n");
+    Files.createDirectories(root.resolve("var/tmp"));
+    var trial = new PackageTrial(Map.of("conntrack", "1.4"), List.of(), 1000);
+    assertThat(new TrialInstallation(root, this::apt).answer(trial))
+        .asString()
+        .contains("apt-mark unhold conntrack");
+
+    TestFiles.put(root, KubernetesMember.KUBELET, "");
+    assertThat(new TrialInstallation(root, this::apt).answer(trial))
+        .isEqualTo(PackageOffer.of(Map.of("conntrack", "1.4")));
   }
 }

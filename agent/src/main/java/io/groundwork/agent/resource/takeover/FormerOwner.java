@@ -22,6 +22,10 @@ public record FormerOwner(int uid, int gid, int mode) {
     if (!text.matches("[0-9]{1,9} [0-9]{1,9} [0-7]{1,4}")) {
       throw values.damaged(name + " is not an owner");
     }
+    return parse(text);
+  }
+
+  public static FormerOwner parse(String text) {
     String[] words = text.split(" ", -1);
     return new FormerOwner(
         Integer.parseInt(words[0]), Integer.parseInt(words[1]), Integer.parseInt(words[2], 8));

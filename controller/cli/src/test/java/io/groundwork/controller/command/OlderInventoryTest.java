@@ -102,7 +102,8 @@ class OlderInventoryTest {
 
     assertThat(warning.level()).isEqualTo(Level.WARNING);
     assertThat(warning.seen()).endsWith("ann@desk installed a newer one on 2026-05-04 12:00 UTC");
-    assertThat(warning.why()).startsWith("this run takes back: file /etc/notes (color) on a, b, c");
+    assertThat(warning.why())
+        .startsWith("this run takes back or repairs: file /etc/notes (color) on a, b, c");
     assertThat(hosts.questions).singleElement().asString().contains("older than the cluster");
     assertThat(hosts.run.exit()).isZero();
     assertThat(hosts.changes()).isNotEmpty();

@@ -3,6 +3,9 @@ package io.groundwork.controller.command.reset;
 import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.resource.FoundRecord;
+import io.groundwork.agent.resource.FoundState;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.controller.engine.FakeComponent;
@@ -84,6 +87,32 @@ class ResetOperationTest {
         .singleElement()
         .asString()
         .contains("node1");
+  }
+
+  @Test
+  void aServiceThatRanBeforeTheInstallIsRestoredAndNotStopped() {
+    scenario
+        .nodes
+        .get("a")
+        .facts
+        .file(FileLines.all(FoundRecord.PATH), "format=1\nkeeper.service\tENABLED_RUNNING");
+    scenario.differs("keeper", new FoundState.UnitRestored("keeper.service", true), "state");
+    reset();
+    assertThat(scenario.journal.of("apply"))
+        .containsExactlyInAnyOrder(
+            "a apply former state of keeper.service", "b apply stopped keeper.service");
+  }
+
+  @Test
+  void aDamagedRecordOfWhatWasFoundStopsTheResetUntilItIsDeleted() {
+    scenario.nodes.get("a").facts.file(FileLines.all(FoundRecord.PATH), "format=1\nx");
+    reset();
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.journal.of("apply")).isEmpty();
+
+    scenario.nodes.get("a").facts.wipe(FileLines.all(FoundRecord.PATH));
+    reset();
+    assertThat(scenario.journal.of("apply")).hasSize(2);
   }
 
   private void reset() {

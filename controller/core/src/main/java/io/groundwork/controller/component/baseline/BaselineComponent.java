@@ -77,6 +77,9 @@ public final class BaselineComponent implements UsesLocalFiles {
     List<FactRequest<?>> requests =
         PathState.of(settings.sysctl().keySet().stream().map(Baseline::sysctlPath).toList());
     requests.add(new PathState(KernelRepair.SCRIPT_PATH));
+    if (!settings.timeServers().isEmpty()) {
+      requests.addAll(BaselinePhases.Chrony.requests());
+    }
     if (settings.transparentHugepage() != BaselineSettings.HugePages.LEAVE) {
       requests.add(new PathState(Baseline.HUGE_PAGES));
     }

@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.baseline;
 
+import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.Directory;
@@ -221,9 +223,22 @@ final class BaselinePhases {
    * Configures chrony on one host: its service and, if the inventory lists time servers, its
    * configuration. Names of the unit and files differ between Debian and the CentOS family.
    */
-  private static final class Chrony {
+  static final class Chrony {
     private static final String MARK =
         "# Written by Groundwork; its next run undoes changes here.\n";
+    private static final String KEPT = "# Edit the rest in chrony.conf.before-groundwork.\n";
+    private static final String DEBIAN = "/etc/chrony/chrony.conf";
+    private static final String RED_HAT = "/etc/chrony.conf";
+    private static final String CONF_D = "/etc/chrony/conf.d";
+    private static final String DEFAULTS =
+        """
+        driftfile /var/lib/chrony/drift
+        # A clock that is off by more than a second is set at once, at the start only.
+        makestep 1.0 3
+        rtcsync
+        leapsectz right/UTC
+        logdir /var/log/chrony
+        """;
 
     /** The first systemd that can run a command outside of the unit's sandbox. */
     private static final int SYSTEMD_PLUS = 231;
@@ -238,7 +253,15 @@ final class BaselinePhases {
       this.facts = facts;
       this.directives = directives;
       this.unit = apt ? "chrony.service" : "chronyd.service";
-      this.conf = apt ? "/etc/chrony/chrony.conf" : "/etc/chrony.conf";
+      this.conf = apt ? DEBIAN : RED_HAT;
+    }
+
+    static List<FactRequest<?>> requests() {
+      List<FactRequest<?>> all = FactRequest.PathState.of(List.of(CONF_D));
+      for (String path : List.of(DEBIAN, RED_HAT)) {
+        all.addAll(List.of(new PrivateFile(path), new PrivateFile(path + FileBackup.ENDING)));
+      }
+      return all;
     }
 
     List<Resource> resources() {
@@ -251,7 +274,6 @@ final class BaselinePhases {
       String dropIn = dropIns + "/10-groundwork.conf";
       String record = RecordStore.started(unit);
       List<String> inputs = List.of(dropIn, conf);
-      all.add(new FileBackup(conf, MARK.strip()));
       all.add(file(conf, settings()));
       all.add(new Directory(dropIns, "root", "root", "0755", false));
       all.add(file(dropIn, dropInText(inputs, record)));
@@ -260,18 +282,19 @@ final class BaselinePhases {
       return all;
     }
 
-    /** Returns the distributions' defaults with other servers; see chrony.conf(5). */
+    /** Returns the directives, then the operator's file without its servers, or else defaults. */
     private String settings() {
-      StringBuilder text = new StringBuilder(MARK);
-      directives.forEach(line -> text.append(line).append('\n'));
-      return text.append("driftfile /var/lib/chrony/drift\n")
-          .append(
-              "# A clock that is off by more than a second is set at once, at the start only.\n")
-          .append("makestep 1.0 3\n")
-          .append("rtcsync\n")
-          .append("leapsectz right/UTC\n")
-          .append("logdir /var/log/chrony\n")
-          .toString();
+      String own = MARK + String.join("\n", directives) + "\n";
+      String found = facts.text(new PrivateFile(conf)).orElse("");
+      if (File.hasMark(found) && found.contains(KEPT)) {
+        found = facts.text(new PrivateFile(conf + FileBackup.ENDING)).orElse("");
+      }
+      if (!found.isBlank() && !File.hasMark(found)) {
+        return own + KEPT + found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");
+      }
+      Facts.FileFact more = facts.file(CONF_D);
+      boolean includes = more != null && more.entries().stream().anyMatch(e -> e.endsWith(".conf"));
+      return own + DEFAULTS + (includes ? "include " + CONF_D + "/*.conf\n" : "");
     }
 
     /**

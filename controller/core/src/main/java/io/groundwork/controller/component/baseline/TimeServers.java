@@ -50,10 +50,7 @@ record TimeServers(Inventory inventory, Host host) {
       // Orphans agree on one of them.
       lines.add(others.isEmpty() ? "local stratum 10" : "local stratum 10 orphan");
     }
-    if (!clients.isEmpty() && planContext.facts(host).traits().packageManager().equals("apt")) {
-      // A time server may have further clients there.
-      lines.add("include /etc/chrony/conf.d/*.conf");
-    }
+
     return lines;
   }
 

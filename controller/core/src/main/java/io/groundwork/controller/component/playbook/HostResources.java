@@ -155,7 +155,7 @@ final class HostResources {
     List<String> secrets = InventorySecrets.in(text, inventory);
     String mode = file.mode() == null ? secrets.isEmpty() ? "0644" : "0600" : file.mode();
     return List.of(
-        new FileBackup(path, ""),
+        new FileBackup(path),
         new File(
             path,
             text,

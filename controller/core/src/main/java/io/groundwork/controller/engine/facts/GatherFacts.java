@@ -5,6 +5,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.FormerMembers;
+import io.groundwork.agent.resource.FoundRecord;
 import io.groundwork.agent.store.RecordStore;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Component;
@@ -159,6 +160,7 @@ public final class GatherFacts {
       Collection<Component> components, Inventory inventory, Host host) {
     List<FactRequest<?>> requests = new ArrayList<>(InstalledCluster.REQUESTS);
     requests.add(PassedGates.REQUEST);
+    requests.add(FactRequest.FileLines.all(FoundRecord.PATH));
     if (!IpAddresses.isLiteral(host.address())) {
       requests.add(LoopbackName.HOSTS_LINES);
     }

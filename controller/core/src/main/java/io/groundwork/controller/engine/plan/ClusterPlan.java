@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.plan;
 
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.JavaLink;
 import io.groundwork.agent.resource.Link;
@@ -171,5 +172,19 @@ public record ClusterPlan(
     planContext.facts().keySet().stream()
         .filter(host -> !hasDrift(host))
         .forEach(context.hostOutcomes()::markComplete);
+  }
+
+  /** Returns, by host, what records the state before this plan. A take-over has its own record. */
+  public Map<String, Resource> foundStates() {
+    Map<String, Resource> all = new LinkedHashMap<>();
+    for (String host : itemsByHost.keySet()) {
+      Facts facts = planContext.facts().get(host);
+      Stream<Item> own =
+          items(host).stream()
+              .filter(item -> item.observation().error() == null)
+              .filter(item -> facts != null && facts.former(item.component() + ".service") == null);
+      all.put(host, new FoundResources(own.map(Item::resource).toList()).record());
+    }
+    return all;
   }
 }

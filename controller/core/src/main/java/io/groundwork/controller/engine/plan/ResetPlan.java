@@ -1,13 +1,18 @@
 package io.groundwork.controller.engine.plan;
 
+import io.groundwork.agent.facts.FactAnswer;
+import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Firewall;
+import io.groundwork.agent.resource.FoundRecord;
 import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.RevertContext;
 import io.groundwork.agent.resource.SeLinux;
+import io.groundwork.agent.resource.User;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -17,6 +22,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
 import io.groundwork.inventory.Host;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reverses the phases of an install. On every host, the last phase is reverted first. A component
@@ -39,6 +46,7 @@ public final class ResetPlan {
   private final List<AdoptedMember> adopted;
   private Map<ClusterMember, List<Resource>> unplanned = Map.of();
   private final Map<String, List<Resource>> kept = new TreeMap<>();
+  private final Map<String, FoundRecord> found = new TreeMap<>();
 
   ResetPlan(
       PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
@@ -65,6 +73,13 @@ public final class ResetPlan {
       List<AdoptedMember> adopted) {
     ResetPlan plan = new ResetPlan(install, allPhases, deletesData, adopted);
     for (Host host : planContext.reached()) {
+      FactAnswer record = planContext.facts(host).answer(FileLines.all(FoundRecord.PATH));
+      try {
+        plan.found.put(host.name(), FoundRecord.parse(record.optionalText().orElse("")));
+      } catch (IOException e) {
+        throw context.refuse(
+            host.name(), FoundRecord.PATH, ResourceErrors.describe(e), "Nothing was changed.");
+      }
       plan.kept.put(
           host.name(),
           context.components(host).stream()
@@ -108,6 +123,7 @@ public final class ResetPlan {
     resources.stream()
         .filter(each -> !reverted.contains(each))
         .forEach(each -> left.add(each.id()));
+    new FoundResources(reverted).keptServices(found(host)).forEach(each -> left.remove(each.id()));
     return left;
   }
 
@@ -124,16 +140,44 @@ public final class ResetPlan {
         .resourcesByHost()
         .forEach(
             (host, resources) -> {
-              Set<String> needed = neededByOthers(index, host);
+              Set<String> needed = new TreeSet<>(neededByOthers(index, host));
+              ofComponent(phase, host)
+                  .keptServices(found(host))
+                  .forEach(each -> needed.add(each.id()));
               List<Resource> own =
                   withoutKept(host, resources).stream()
                       .filter(r -> !needed.contains(r.id()))
                       .toList();
-              work.put(
-                  host,
-                  new FormerInstallation(adopted).spare(phase, host, reverse(phase, host, own)));
+              List<Resource> back = reverse(phase, host, own);
+              restore(index, host, back);
+              work.put(host, new FormerInstallation(adopted).spare(phase, host, back));
             });
     return new Phase(phase.component(), "Take back " + phase.title(), work).withGates(gates(phase));
+  }
+
+  /** Directories return before their user goes, and services after all files of their component. */
+  private void restore(int index, String host, List<Resource> back) {
+    Phase phase = install.phases().get(index);
+    int user = (int) back.stream().takeWhile(each -> !(each instanceof User.Reverted)).count();
+    List<Resource> resources = phase.resourcesByHost().getOrDefault(host, List.of());
+    back.addAll(user, new FoundResources(resources).restoredDirectories(found(host)));
+    if (phasesOfComponent(phase, host).noneMatch(each -> each.index() < index)) {
+      back.addAll(ofComponent(phase, host).restoredUnits(found(host)));
+    }
+  }
+
+  private FoundRecord found(String host) {
+    return found.getOrDefault(host, new FoundRecord(Map.of()));
+  }
+
+  private FoundResources ofComponent(Phase phase, String host) {
+    return new FoundResources(
+        phasesOfComponent(phase, host).flatMap(each -> each.resources().stream()).toList());
+  }
+
+  private Stream<HostPhase> phasesOfComponent(Phase phase, String host) {
+    return install.hostPhases(host).stream()
+        .filter(each -> each.phase().component().equals(phase.component()));
   }
 
   private List<Resource> reverse(Phase phase, String host, List<Resource> resources) {
@@ -144,10 +188,8 @@ public final class ResetPlan {
       back.addAll(0, unplanned.getOrDefault(new ClusterMember(host, phase.component()), List.of()));
     }
     if (resources.stream().anyMatch(Packages.class::isInstance)) {
-      for (HostPhase hostPhase : install.hostPhases(host)) {
-        if (hostPhase.phase().component().equals(phase.component())) {
-          back.addAll(HostRevert.removeEmptyDirectories(withoutKept(host, hostPhase.resources())));
-        }
+      for (HostPhase hostPhase : phasesOfComponent(phase, host).toList()) {
+        back.addAll(HostRevert.removeEmptyDirectories(withoutKept(host, hostPhase.resources())));
       }
     }
     return back;

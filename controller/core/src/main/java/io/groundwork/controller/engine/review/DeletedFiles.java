@@ -1,14 +1,19 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.FileBackup;
 import io.groundwork.agent.resource.archive.ForeignFiles;
+import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.ClusterPlan.Item;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Names the files that a plan deletes although Groundwork did not write them. */
+/** Names the files that a plan deletes or replaces although Groundwork did not write them. */
 final class DeletedFiles {
   private static final int NAMED = 50;
 
@@ -26,6 +31,7 @@ final class DeletedFiles {
   static List<Finding> findings(ClusterPlan plan) {
     Findings findings = new Findings();
     for (String host : new TreeSet<>(plan.itemsByHost().keySet())) {
+      plan.items(host).forEach(item -> checkReplaced(item, findings));
       List<String> paths = on(plan, host);
       if (!paths.isEmpty()) {
         String more = paths.size() > NAMED ? ", and more that 'groundwork plan --diff' lists" : "";
@@ -39,5 +45,32 @@ final class DeletedFiles {
       }
     }
     return findings.all();
+  }
+
+  /** TOML is merged by values, so its lines say nothing; its component names what cannot stay. */
+  private static void checkReplaced(Item item, Findings findings) {
+    String path = item.resource().startupFile();
+
+    List<String> lost =
+        item.drift().differences().stream().flatMap(DeletedFiles::lostLines).toList();
+    if (!path.isEmpty() && !lost.isEmpty() && !path.endsWith(".toml")) {
+      new HostCheck(findings, item.host(), "replaced-settings")
+          .warning(
+              "install removes from " + path + ": " + String.join("; ", lost),
+              "Groundwork writes this file; reset restores yours from " + path + FileBackup.ENDING,
+              "Put what you need into the inventory, or into a drop-in.");
+    }
+  }
+
+  private static Stream<String> lostLines(Difference content) {
+    if (!File.hasMark(content.wanted()) || File.hasMark(content.seen())) {
+      return Stream.empty();
+    }
+    List<String> wanted = content.wanted().lines().map(String::strip).toList();
+    return content
+        .seen()
+        .lines()
+        .map(String::strip)
+        .filter(line -> line.matches("\\w.*") && !wanted.contains(line));
   }
 }

@@ -125,7 +125,7 @@ final class OlderInventory {
       return "this run takes nothing back";
     }
     int more = changes.size() - SHOWN_CHANGES;
-    return "this run takes back: "
+    return "this run takes back or repairs: "
         + String.join("; ", changes.subList(0, Math.min(SHOWN_CHANGES, changes.size())))
         + (more > 0 ? "; and " + more + " more, which 'groundwork plan --diff' shows" : "");
   }

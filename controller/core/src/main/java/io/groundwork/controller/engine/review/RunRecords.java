@@ -29,7 +29,7 @@ record RunRecords(
       further.add(history.records(change.plan()));
       RecordableMarks marks = RecordableMarks.before(context, change.plan());
       further.add(data.begin(change.plan(), review, marks.unreviewed()));
-      apply(List.of(hosts.reinstalled(change.plan())));
+      apply(List.of(change.plan().foundStates(), hosts.reinstalled(change.plan())));
       further.add(0, cluster.installing(change.plan(), marks));
       apply(further);
       cluster.names().reportNewName(change.plan());

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.ActiveTimer;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.File;
@@ -228,10 +229,7 @@ class BaselineComponentTest {
   void chronyRestartsWhenItsServersChange() {
     set("time: chrony, time_servers: [10.0.0.1, ntp.example.net]");
     assertThat(resources("node1"))
-        .contains(
-            "Time: FileBackup[path=/etc/chrony.conf, mark=# Written by Groundwork; its next run"
-                + " undoes changes here.]",
-            "Time: file /etc/chrony.conf")
+        .contains("Time: file /etc/chrony.conf")
         .anyMatch(w -> w.matches(".*chronyd.service, inputs=.*/etc/chrony.conf.*"));
     assertThat(cluster.file("/etc/chrony.conf", "baseline", "node1").content())
         .contains("\nserver 10.0.0.1 iburst\nserver ntp.example.net iburst\n");
@@ -353,5 +351,39 @@ class BaselineComponentTest {
     assertThat(
             cluster.resources("baseline", "node1").stream().anyMatch(ActiveTimer.class::isInstance))
         .isEqualTo(hasTimer);
+  }
+
+  @Test
+  void chronyKeepsTheOperatorsSettingsExceptItsServers() {
+    set("time: chrony, time_servers: [10.0.0.1]");
+    String path = "/etc/chrony.conf";
+    String own = "pool example.net\nallow 10.9.0.0/16\nrefclock PHC /dev/ptp0\n";
+    cluster.facts("node1").file(new PrivateFile(path), own);
+    String written = cluster.file(path, "baseline", "node1").content();
+    assertThat(written).contains("\nserver 10.0.0.1 iburst\n").endsWith("\n# " + own);
+
+    cluster
+        .facts("node1")
+        .file(new PrivateFile(path), written)
+        .file(new PrivateFile(path + ".before-groundwork"), own);
+    assertThat(cluster.file(path, "baseline", "node1").content()).isEqualTo(written);
+  }
+
+  @Test
+  void groundworksOwnChronyFileChangesOnlyForDropIns() {
+    set("time: chrony, time_servers: [10.0.0.1]");
+    String path = "/etc/chrony/chrony.conf";
+    cluster.facts("node1").packageManager("apt");
+    String written = cluster.file(path, "baseline", "node1").content();
+    cluster
+        .facts("node1")
+        .file(new PrivateFile(path), written)
+        .file(new PrivateFile(path + ".before-groundwork"), "rtcsync\n")
+        .directory("/etc/chrony/conf.d", "README");
+    assertThat(cluster.file(path, "baseline", "node1").content()).isEqualTo(written);
+
+    cluster.facts("node1").directory("/etc/chrony/conf.d", "office.conf");
+    assertThat(cluster.file(path, "baseline", "node1").content())
+        .isEqualTo(written + "include /etc/chrony/conf.d/*.conf\n");
   }
 }

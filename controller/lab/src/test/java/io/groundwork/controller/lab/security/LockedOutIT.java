@@ -97,7 +97,7 @@ class LockedOutIT {
     assertThat(back)
         .contains(
             "installed a newer one on",
-            "this run takes back: ",
+            "this run takes back or repairs: ",
             "security.renewal is 1, but 2 was installed",
             "groundwork client bob");
     assertThat(accepted(retired)).isEmpty();

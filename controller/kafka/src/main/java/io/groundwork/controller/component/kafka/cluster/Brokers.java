@@ -218,6 +218,11 @@ public record Brokers(
       KeptListeners kept = KeptListeners.of(broker.host()).orElse(null);
       if (kept == null) {
         byListener.computeIfAbsent("", name -> new ArrayList<>()).add(broker.endpoint());
+        for (NetworkListener further : broker.networks()) {
+          byListener
+              .computeIfAbsent(" (" + further.name() + ")", name -> new ArrayList<>())
+              .add(further.advertisedEndpoint());
+        }
         continue;
       }
       for (KeptListener listener : kept.advertised()) {

@@ -201,4 +201,17 @@ class KeptListenersTest {
     assertThat(cluster.validate(Broker.NAME).messages())
         .containsExactly("version 3.4.1 is not supported");
   }
+
+  @Test
+  void theAddressesAfterAnInstallIncludeFurtherListeners() {
+    PlanContextBuilder own =
+        PlanContextBuilder.kafka4()
+            .set(
+                "/components/kafka/listeners",
+                "{office: {port: 9192, advertised: '{host}.example.com'}}");
+    assertThat(PlanContextBuilder.component("kafka").endpoints(own.planContext()))
+        .last()
+        .isEqualTo(
+            "Kafka  node1.example.com:9192,node2.example.com:9192,node3.example.com:9192 (OFFICE)");
+  }
 }

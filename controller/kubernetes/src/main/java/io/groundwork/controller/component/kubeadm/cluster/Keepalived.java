@@ -4,7 +4,6 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
-import io.groundwork.agent.resource.FileBackup;
 import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.Resource;
@@ -81,7 +80,6 @@ public record Keepalived(KubeNode node, String address, List<String> controlPlan
         packages(),
         new Directory(SCRIPTS, "root", "root", "0755", false),
         file(healthCheck(), script, "0755"),
-        new FileBackup(CONFIG, OWN_INSTANCE),
         file(CONFIG, Templates.render("kubeadm/keepalived.conf", this), "0644"),
         new Directory(DROP_INS, "root", "root", "0755", false),
         file(DROP_IN, Templates.render("kubeadm/record.conf", dropIn), "0644"),

@@ -35,9 +35,6 @@ public final class ContainerRuntimePlan {
     this.kubeNode = kubeNode;
   }
 
-  /**
-   * @param isReverted whether a reset takes the files back
-   */
   public List<Resource> files(boolean isReverted) {
     List<Resource> files = new ArrayList<>();
     files.addAll(kubeNode.usesDocker() ? docker(isReverted) : containerd(isReverted));
@@ -67,7 +64,6 @@ public final class ContainerRuntimePlan {
     ContainerdConfig config = new ContainerdConfig(kubeNode);
     List<Resource> files = new ArrayList<>();
     files.add(directory("/etc/containerd"));
-    files.add(new FileBackup(ContainerdConfig.PATH, File.MARK));
     files.add(
         new RegistryLogins(kubeNode).addedTo(isReverted ? config.unedited() : config.wanted()));
     var registries = kubeNode.facts().file(ImageSupply.REGISTRIES);
@@ -87,7 +83,7 @@ public final class ContainerRuntimePlan {
         isReverted ? DaemonJson.unedited(kubeNode) : DaemonJson.wanted(kubeNode);
     files.add(directory("/etc/docker"));
     if (wanted.isPresent()) {
-      files.add(new FileBackup(DAEMON_JSON, DaemonJson.DRIVER));
+      files.add(new FileBackup(DAEMON_JSON));
       files.add(file(DAEMON_JSON, wanted.get()));
     }
     return files;

@@ -35,10 +35,7 @@ final class TomlText {
           String key = name.matches("[\\w-]+") ? name : new TextNode(name).toString();
           String path = prefix + key;
           if (value.isObject()) {
-            String own = "\n[" + path + "]\n";
-            boolean isImplied =
-                !value.isEmpty() && value.valueStream().allMatch(JsonNode::isObject);
-            tables.append(table(isImplied ? "" : own, path + ".", value));
+            tables.append(table("\n[" + path + "]\n", path + ".", value));
           } else if (value.path(0).isObject()) {
             value.forEach(each -> tables.append(table("\n[[" + path + "]]\n", path + ".", each)));
           } else {
