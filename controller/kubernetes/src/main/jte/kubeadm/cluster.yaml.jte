@@ -44,7 +44,7 @@ networking:
 @for(ControlPlaneServer server : ControlPlaneServer.all(config.settings()))
 ${config.section(server)}
 @if(!server.given().names().isEmpty())
-  certSANs: ${server.given().names().stream().map(YamlText::quoted).toList().toString()}
+${"  "}certSANs: ${server.given().names().stream().map(YamlText::quoted).toList().toString()}
 @endif
 @endfor
 ---

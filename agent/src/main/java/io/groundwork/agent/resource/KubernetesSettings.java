@@ -119,7 +119,7 @@ public record KubernetesSettings(
     write(node, former);
     CommandResult result = run(node, "recover");
     node.delete(ProgramSettings.formerFiles(program));
-    return outcome + (result.ok() ? "; correct the inventory" : ", but " + result.output().strip());
+    return outcome + (result.ok() ? "" : ", but " + result.output().strip());
   }
 
   private void stage(Node node) throws IOException {

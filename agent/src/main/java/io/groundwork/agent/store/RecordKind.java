@@ -23,8 +23,7 @@ public enum RecordKind {
   REBOOT_ROUND("reboot-round", 1),
   REINSTALL_ROUND("reinstall-round", 2),
   KUBERNETES_UPGRADE("kubernetes-upgrade", 1),
-  /** These are not in the store, but beside the files of Kubernetes. */
-  KUBERNETES_SETTINGS("*.record", 1),
+  KUBERNETES_SETTINGS("*.record", 1), // not in the store, but beside the files of Kubernetes
   ARCHIVE("archives/*", 1),
   TAKEN_OVER("taken-over/*", 2),
   ACCEPTED("started/*/accepted", 1),

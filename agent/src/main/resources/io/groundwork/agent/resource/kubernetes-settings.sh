@@ -12,7 +12,7 @@ cd "${0%/*}"
 chmod 700 .
 
 fail() { echo "$*" >&2; exit 1; }
-crashed() { fail "$program does not start: $(grep -iE 'error|failed|invalid|panic' log | tail -n 1 | sed 's/^.* stderr F //')"; }
+crashed() { fail "$program does not start: $("$@" 2>&1 | grep -iE 'error|failed|invalid|panic' | tail -n 1 | sed 's/^.* stderr F //')"; }
 adm() { kubeadm "$@" >output 2>&1 || fail "kubeadm failed: $(grep -v '^To see the stack' output | tail -n 2)"; }
 ctl() { kubectl --kubeconfig=$kubeconfig --cache-dir=cache --request-timeout=20s -n kube-system "$@"; }
 merge() { ctl patch --local --type=merge -f "$1" -p "$2" -o "${3:-yaml}"; }
@@ -64,8 +64,7 @@ kubelet_recover() {
 
 # Some values end a kubelet after its first heartbeat, so one process must send two.
 kubelet_works() {
-  journalctl _SYSTEMD_UNIT=kubelet.service -n 20 -o cat >log 2>&1
-  [ "$(systemctl show -p MainPID kubelet.service)" = "$process" ] || crashed
+  [ "$(systemctl show -p MainPID kubelet.service)" = "$process" ] || crashed journalctl _SYSTEMD_UNIT=kubelet.service -n 50 -o cat
   ctl get lease "$node" -n kube-node-lease -o 'jsonpath={.spec.renewTime}{"\n"}' >>"$revision" 2>output
   [ "$(uniq "$revision" | wc -l)" -gt 2 ]
 }
@@ -90,10 +89,7 @@ proxy_start() {
 }
 
 proxy_works() {
-  if ctl get pods -l "revision=$revision" -o 'jsonpath={..restartCount}' | grep -q '[2-9]'; then
-    ctl logs -l "revision=$revision" >log 2>&1
-    crashed
-  fi
+  ! ctl get pods -l "revision=$revision" -o 'jsonpath={..restartCount}' | grep -q '[2-9]' || crashed ctl logs -l "revision=$revision"
   ctl rollout status daemonset kube-proxy --watch=false | grep -q successfully
 }
 
@@ -150,7 +146,7 @@ logs_since() {
 }
 
 server_works() {
-  [ "$(logs_since "$file" | grep -c '/[2-9]\.log$')" = 0 ] || crashed
+  [ "$(logs_since "$file" | grep -c '/[2-9]\.log$')" = 0 ] || crashed cat log
   [ "$(ctl get pod "$program-$node" -o "jsonpath={.metadata.annotations.revision} $ready" 2>output)" = "$revision True" ]
 }
 

@@ -95,7 +95,7 @@ class KubernetesSettingsTest {
   @Test
   void aServerThatNeverServedGetsAllItsFormerFilesBack() throws IOException {
     assertThatThrownBy(() -> apply(encrypted(KEY), "activate"))
-        .hasMessage("activate failed; it has its former files back; correct the inventory");
+        .hasMessage("activate failed; it has its former files back");
 
     assertThat(machine.at(MANIFEST)).hasContent(PLAIN);
     assertThat(machine.at(KEYS)).doesNotExist();
@@ -112,6 +112,9 @@ class KubernetesSettingsTest {
     assertThat(machine.at(MANIFEST))
         .hasContent(PLAIN + "    - --encryption-provider-config=" + kept);
     assertThat(machine.at(kept)).hasContent(KEY);
+    assertThat(machine.at(ProgramSettings.recordPath("kube-apiserver")))
+        .content()
+        .endsWith("keys=kept\n");
     assertThatThrownBy(() -> apply(NO_PROFILING)).hasMessageContaining("unreadable");
     apply(encrypted(KEY));
     assertThat(machine.at(MANIFEST)).content().contains(KEYS);

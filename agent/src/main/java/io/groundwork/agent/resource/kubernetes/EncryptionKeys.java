@@ -43,7 +43,7 @@ public final class EncryptionKeys {
     }
   }
 
-  /** Returns the files with which the former manifest keeps the present keys, if any are new. */
+  /** Returns the files, in the order to write, with which the former manifest keeps new keys. */
   public static Map<String, String> keeping(NodeView node, Map<String, String> former)
       throws IOException {
     String before = former.getOrDefault(MANIFEST, "");
@@ -59,7 +59,11 @@ public final class EncryptionKeys {
         before
             .replaceAll(line + ".*\n", "")
             .replaceFirst("- kube-apiserver\n", "$0" + line + file + "\n");
-    return new TreeMap<>(Map.of(file, keys, MANIFEST, manifest)).descendingMap(); // keys first
+    // The record makes the next install ask for the keys, before an upgrade could drop them.
+    String path = ProgramSettings.recordPath(ProgramSettings.API_SERVER);
+    String record = former.getOrDefault(path, "");
+    record += (record.isEmpty() ? ProgramSettings.recordText(Map.of()) : "") + "keys=kept\n";
+    return new TreeMap<>(Map.of(file, keys, MANIFEST, manifest, path, record)).descendingMap();
   }
 
   private static String file(String manifest) {

@@ -103,7 +103,7 @@ class NodeSettingsTest {
         .contains(
             "NodeRestriction,AlwaysPullImages",
             "/groundwork-settings/kube-apiserver/audit.yaml",
-            "certSANs: [\"api.example.com\"]",
+            "\n  certSANs: [\"api.example.com\"]",
             "\"/var/log/kubernetes\", pathType: DirectoryOrCreate, readOnly: false");
     assertThat(new KubeadmComponent().localFiles(cluster.inventory())).containsExactly(policy);
   }
