@@ -16,6 +16,9 @@ components:
     repository:
       url: "https://pkgs.k8s.io/core:/stable:/v{minor}/{format}/"
       key: "https://pkgs.k8s.io/core:/stable:/v1.38/deb/Release.key"
+    # docker_repository:                # needed with dnf and yum, for containerd
+    #   url: "https://download.docker.com/linux/{el}/$releasever/$basearch/stable"
+    #   key: "https://download.docker.com/linux/{el}/gpg"
     workloads: true                     # there are no workers
     kubelet: {maxPods: 150}
     registries:

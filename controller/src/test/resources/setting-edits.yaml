@@ -199,7 +199,7 @@ clusters:
       - components/kubeadm/labels: {disk: fast}
         components/kubeadm/cluster/endpoint: "api.example.com:6443"
         components/kubeadm/cluster/images: [{file: /dist/images.tar, download: hosts}]
-      - components/kubeadm/cluster/manifests: {web: {file: /dist/web.yaml, download: hosts}}
+      - components/kubeadm/cluster/manifests: {web: {file: /dist/web.yaml, download: hosts, wait: false}}
         components/kubernetes-storage/default_class: local
       - components/kubeadm/kubelet: {maxPods: 200}
       - components/kubeadm/cluster/proxy: {mode: nftables}

@@ -39,7 +39,6 @@ final class KubeadmReset {
         node.delete(unfinished);
       }
     }
-    node.deleteIfPresent(KubernetesObjects.JOBS_RUN);
     for (String each : INTERFACES) {
       if (node.stat("/sys/class/net/" + each) != null) {
         CheckedCommand.run(node, List.of("ip", "link", "delete", each));

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,9 +30,6 @@ import java.util.stream.Collectors;
  * @param path the file on the node that contains the manifest, written by an earlier resource
  */
 public record KubernetesObjects(String name, String manifest, String path) implements Resource {
-  /** Lists the applied files with Jobs that Kubernetes deletes after their end. */
-  static final String JOBS_RUN = "/etc/kubernetes/groundwork-jobs";
-
   private static final String EXPIRY = "ttlSecondsAfterFinished";
   private static final int RETRY_MILLIS = 5_000;
   private static final int KUBECTL_MILLIS = 60_000;
@@ -87,7 +85,7 @@ public record KubernetesObjects(String name, String manifest, String path) imple
     boolean lacksOnlyJobs =
         result.answer().byObject().entrySet().stream()
             .allMatch(each -> each.getKey().startsWith("Job ") && each.getValue().isEmpty());
-    if (lacksOnlyJobs && hasRunJobs(node)) {
+    if (lacksOnlyJobs && text.contains(EXPIRY) && hasRunJobs(node)) {
       return Drift.NONE;
     }
     Drift.Collector drift = new Drift.Collector();
@@ -152,13 +150,20 @@ public record KubernetesObjects(String name, String manifest, String path) imple
       throw new IOException("kubectl apply failed: " + Kubectl.problem(result.output()));
     }
     if (text(node, manifest, path).contains(EXPIRY) && !hasRunJobs(node)) {
-      String paths = text(node, "", JOBS_RUN) + path + "\n";
-      node.write(JOBS_RUN, paths.getBytes(StandardCharsets.UTF_8), 0, 0, 0600);
+      node.run(LIMIT, Kubectl.command("create", "configmap", jobsMarker(), "-n", "kube-system"))
+          .orThrow("cannot record that the Jobs were created");
     }
   }
 
+  /** Names the ConfigMap that tells every control plane not to create expired Jobs again. */
+  private String jobsMarker() {
+    return "groundwork-jobs-" + UUID.nameUUIDFromBytes(path.getBytes(StandardCharsets.UTF_8));
+  }
+
   private boolean hasRunJobs(NodeView node) throws IOException {
-    return text(node, "", JOBS_RUN).lines().anyMatch(path::equals);
+    List<String> names = List.of(".metadata.name");
+    var query = new KubernetesQuery.Objects("configmaps", "kube-system", "", names, KUBECTL_MILLIS);
+    return node.ask(query).orThrow().text().contains(jobsMarker());
   }
 
   /** Objects may need a type, a namespace or a webhook that was applied just before them. */

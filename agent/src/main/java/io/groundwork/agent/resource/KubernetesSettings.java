@@ -32,11 +32,14 @@ public record KubernetesSettings(
     ProgramSettings wanted,
     String nodeName,
     boolean isMember,
-    List<String> accepted)
+    List<String> accepted,
+    int controlPlanes)
     implements Resource {
   private static final String SCRIPT = "kubernetes-settings.sh";
   private static final String SCRATCH = "/run/groundwork-settings/";
   private static final String CERTIFICATE = "/etc/kubernetes/pki/apiserver";
+  private static final String MADE_BY_KUBEADM =
+      "/etc/kubernetes/([\\w-]+\\.conf|pki/(etcd/|ca\\.|sa\\.|apiserver|front-proxy-).*)";
 
   @Override
   public String id() {
@@ -56,14 +59,17 @@ public record KubernetesSettings(
     boolean hasFile = isMember && !program.equals(ProgramSettings.PROXY);
     String configuration = hasFile ? text(node, ProgramSettings.configPath(program)) : "";
     if (hasFile) {
-      EncryptionKeys.requireKept(node, configuration, wanted, accepted);
+      EncryptionKeys.requireReadable(node, configuration, wanted, accepted, controlPlanes);
     }
-    return wanted.drift(read(node, ProgramSettings.recordPath(program)), configuration);
+    Map<String, String> files = new TreeMap<>();
+    for (String path : wanted.files().keySet()) {
+      files.put(path, text(node, path));
+    }
+    return wanted.drift(read(node, ProgramSettings.recordPath(program)), configuration, files::get);
   }
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
-
     stage(node);
     if (isMember && node.stat(ProgramSettings.formerFiles(program)) != null) {
       takeBack(node);
@@ -72,6 +78,7 @@ public record KubernetesSettings(
       }
       stage(node);
     }
+    requireNamedFiles(node);
     String folder = ProgramSettings.folder(program);
     ParentDirectories.make(node, folder + "/");
     Map<String, String> files = new TreeMap<>(wanted.files());
@@ -84,6 +91,19 @@ public record KubernetesSettings(
       write(node, files);
     }
     node.deleteIfPresent(ProgramSettings.formerFiles(program));
+  }
+
+  private void requireNamedFiles(Node node) throws IOException {
+    for (Map.Entry<String, String> each : wanted.values().entrySet()) {
+      String path = each.getValue();
+      if (each.getKey().matches("--(" + ProgramSettings.FILE_ARGUMENT + ")")
+          && path.startsWith("/")
+          && !wanted.files().containsKey(path)
+          && (isMember || !path.matches(MADE_BY_KUBEADM))
+          && !node.isFile(node.realPath(path))) {
+        throw new IOException(each + " names no file on this node; put it there, or into files");
+      }
+    }
   }
 
   private void change(Node node, Map<String, String> files) throws IOException {
@@ -135,7 +155,6 @@ public record KubernetesSettings(
 
   /** The script has limits of its own, which grow with the cluster. */
   private CommandResult run(Node node, String step) throws IOException {
-
     return node.run(
         Duration.ofDays(1),
         List.of(

@@ -56,7 +56,16 @@ kubelet_activate() {
   await 5 $check
 }
 
+# A kubelet ends at the checkpoint of another policy.
 kubelet_recover() {
+  for manager in cpu memory; do
+    state=$(dirname "$file")/${manager}_manager_state
+    policy=$(sed -n "s/^${manager}ManagerPolicy: //p" "$file")
+    if grep -qs "^${manager}ManagerPolicy=" former wanted && ! grep -qsi "\"policyName\":\"${policy:-none}\"" "$state"; then
+      systemctl stop kubelet.service
+      rm -f "$state"
+    fi
+  done
   systemctl restart kubelet.service
   process=$(systemctl show -p MainPID kubelet.service)
   await 5 kubelet_works
@@ -99,7 +108,9 @@ arguments() { tr -d "\"'" <"$1" | sed -n 's/^ *- --/--/p'; }
 # The rest of the cluster's configuration stays, and so does the server's version during an upgrade.
 server_prepare() {
   ctl get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' >stored
-  merge stored "$(cat patch)" >changed
+  # Up to 1.30 the arguments are a map, from which a merge removes nothing.
+  merge stored "$(head -n 1 patch) {extraArgs: null}" >cleared
+  merge cleared "$(cat patch)" >changed
   merge stored '{}' 'jsonpath={.apiServer.certSANs[*]}' >present
   list=$({ names wanted; tr ' ' '\n' <present | grep -vxF "$(names former)"; } | sort -u | sed "s/.*/'&'/" | paste -sd,)
   merge changed "apiServer: {certSANs: [$list]}" >cluster

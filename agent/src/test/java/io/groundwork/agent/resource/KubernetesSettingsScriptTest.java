@@ -77,4 +77,33 @@ class KubernetesSettingsScriptTest {
 
     assertThat(run("never_served", "kube-apiserver", "").ok()).isEqualTo(isProved);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cpu, cpuManagerPolicy, static, false",
+    "memory, memoryManagerPolicy, Static, false",
+    "memory, memoryManagerPolicy, None, true",
+    "cpu, maxPods, static, true"
+  })
+  void onlyTheCheckpointOfAChangedPolicyIsDeleted(
+      String manager, String removed, String policy, boolean stays) throws IOException {
+    Files.writeString(folder.resolve("former"), removed + "=1\n");
+    Path state =
+        Files.writeString(
+            folder.resolve(manager + "_manager_state"), "{\"policyName\":\"" + policy + "\"}");
+
+    assertThat(run("recover", "kubelet", "systemctl() { :; }\nkubectl() { seq 3; }\n").ok())
+        .isTrue();
+    assertThat(Files.exists(state)).isEqualTo(stays);
+  }
+
+  @Test
+  void formerArgumentsAreClearedBeforeTheMerge() throws IOException {
+    Files.writeString(folder.resolve("patch"), "scheduler:\n  extraArgs: {}");
+    run("prepare", "kube-scheduler", "kubectl() { echo \"$*\" >>calls; }\nkubeadm() { :; }\n");
+    assertThat(folder.resolve("calls"))
+        .content()
+        .containsSubsequence(
+            "-f stored -p scheduler: {extraArgs: null}", "-f cleared -p scheduler:");
+  }
 }

@@ -13,12 +13,16 @@ import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the settings of an API server, with a stand-in for the steps of the script. */
 class KubernetesSettingsTest {
@@ -26,7 +30,7 @@ class KubernetesSettingsTest {
   private static final String PLAIN = "    - kube-apiserver\n";
   private static final String KEYS = ProgramSettings.FOLDER + "/kube-apiserver/keys.yaml";
   private static final String KEY =
-      "providers: [aescbc: {keys: [{name: a, secret: b25l}]}, identity: {}]";
+      "resources: [{resources: [secrets], providers: [aescbc: {keys: [{name: a, secret: b25l}]}, identity: {}]}]";
   private static final KubernetesSettings DEFAULTS = apiServer(Map.of(), Map.of(), true);
   private static final KubernetesSettings NO_PROFILING =
       apiServer(Map.of("--profiling", "false"), Map.of(), true);
@@ -46,12 +50,16 @@ class KubernetesSettingsTest {
         new ProgramSettings(values, files, "", ""),
         "cp1",
         isMember,
-        List.of(accepted));
+        List.of(accepted),
+        1);
   }
 
   private static KubernetesSettings encrypted(String keys, String... accepted) {
     return apiServer(
-        Map.of("--encryption-provider-config", KEYS), Map.of(KEYS, keys), true, accepted);
+        Map.of("--encryption-provider-config", KEYS, KEYS, "digest" + keys.hashCode()),
+        Map.of(KEYS, keys),
+        true,
+        accepted);
   }
 
   private void apply(KubernetesSettings settings, String... failingSteps) throws IOException {
@@ -140,7 +148,7 @@ class KubernetesSettingsTest {
   @Test
   void theFirstKeyMustLeavePlainSecretsReadable() {
     assertThatThrownBy(() -> apply(encrypted(KEY.replace(", identity: {}", ""))))
-        .hasMessageContaining("lacks the provider identity");
+        .hasMessageContaining("(identity for secrets)");
   }
 
   @Test
@@ -154,6 +162,66 @@ class KubernetesSettingsTest {
 
     assertThat(steps).containsExactly("recover");
     assertThat(machine.at(MANIFEST)).hasContent(PLAIN);
+  }
+
+  @Test
+  void severalApiServersReadAKeyBeforeOneWritesWithIt() throws IOException {
+    String readsOnly =
+        KEY.replace(", identity: {}", "").replace("[aescbc", "[identity: {}, aescbc");
+    assertThatThrownBy(() -> apply(oneOfThree(KEY))).hasMessageContaining("cannot read yet");
+
+    apply(oneOfThree(readsOnly));
+    apply(oneOfThree(KEY));
+
+    assertThat(machine.at(KEYS)).hasContent(KEY);
+  }
+
+  private static KubernetesSettings oneOfThree(String keys) {
+    return new KubernetesSettings(
+        "kube-apiserver", encrypted(keys).wanted(), "cp1", true, List.of(), 3);
+  }
+
+  @Test
+  void aDeletedFileReturnsOnlyWithTheKeysThatItHad() throws IOException {
+    apply(encrypted(KEY));
+    Files.delete(machine.at(KEYS));
+    assertThat(oneOfThree(KEY).observe(machine.view()).has(KEYS)).isTrue();
+    assertThatThrownBy(() -> apply(DEFAULTS)).hasMessageContaining("put that file back");
+
+    apply(oneOfThree(KEY));
+
+    assertThat(oneOfThree(KEY).observe(machine.view())).isEqualTo(Drift.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFileThatAnArgumentNamesMustBeOnTheNode(boolean isMember) throws IOException {
+    String path = "/etc/kubernetes/pki/oidc.crt";
+    KubernetesSettings settings = apiServer(Map.of("--oidc-ca-file", path), Map.of(), isMember);
+    assertThatThrownBy(() -> apply(settings)).hasMessageContaining(path + " names no file");
+    assertThat(steps).isEmpty();
+
+    machine.put(path, "CA");
+    apply(settings);
+
+    assertThat(settings.observe(machine.view())).isEqualTo(Drift.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --oidc-issuer-url | https://a | - --oidc-issuer-url=https://a | true
+      --oidc-issuer-url | https://a | - --oidc-issuer-url=https://b | false
+      --oidc-groups-prefix | oidc: | - '--oidc-groups-prefix=oidc:' | true
+      cpuManagerPolicy | "static" | cpuManagerPolicy: static | true
+      cpuManagerPolicy | "static" | cpuManagerPolicy: none | false
+      syncFrequency | "1m" | syncFrequency: 1m0s | true
+      """)
+  void textsWithOneSpellingAreCompared(String name, String value, String line, boolean isSame) {
+    ProgramSettings wanted = new ProgramSettings(Map.of(name, value), Map.of(), "", "");
+    assertThat(wanted.drift(wanted.values(), line, path -> "").isEmpty()).isEqualTo(isSame);
   }
 
   private void putSample(String name) throws IOException {

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EtcdAnswer.NodeFiles;
 import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
 import io.groundwork.agent.resource.system.Polling;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +92,7 @@ record EtcdReplacement(Path root, CommandRunner commands, Duration limit) {
       Files.move(
           at(KubernetesMember.ETCD), at(ControlPlaneFiles.PARKED), StandardCopyOption.ATOMIC_MOVE);
     }
+    markSettingsDue();
     run("sync");
     if (Files.exists(member)) {
       Path target = EtcdSnapshots.privateDirectory(at(aside)).resolve("member");
@@ -108,6 +111,16 @@ record EtcdReplacement(Path root, CommandRunner commands, Duration limit) {
     new EtcdSnapshots(root, commands, limit).remove(EtcdSnapshots.WORK);
     return new Answer.Text(
         Files.exists(at(aside)) ? "the former data are in " + aside : "the node had no data");
+  }
+
+  /** The snapshot has former ConfigMaps, from which an upgrade would take the arguments. */
+  private void markSettingsDue() throws IOException {
+    for (String program : List.of("apiserver", "controller-manager", "scheduler", "proxy")) {
+      Path record = at(ProgramSettings.recordPath("kube-" + program));
+      if (Files.exists(record)) {
+        Files.writeString(record, "ConfigMap=restored\n", StandardOpenOption.APPEND);
+      }
+    }
   }
 
   Answer restartKubelet() throws IOException {

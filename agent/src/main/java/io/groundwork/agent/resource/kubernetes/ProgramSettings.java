@@ -5,7 +5,10 @@ import io.groundwork.agent.store.RecordKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the inventory sets for one program of Kubernetes on a node.
@@ -26,6 +29,12 @@ public record ProgramSettings(
 
   /** kubeadm applies this file of the kubelet's folder when the node joins or is upgraded. */
   public static final String KUBELET_PATCH = folder(KUBELET) + "/kubeletconfiguration+merge.json";
+
+  /** The arguments that name a file to read. */
+  public static final String FILE_ARGUMENT = ".*-file|(?!runtime-).*config";
+
+  private static final String ONE_SPELLING =
+      "--[\\w/.,=:@-]+(?<!:)|\\w+: (true|[1-9]\\d{0,5}|\"([A-Za-z/][\\w/.-]*|\\d+[KMG]i)\")";
 
   public static String folder(String program) {
     return FOLDER + "/" + program;
@@ -66,8 +75,11 @@ public record ProgramSettings(
     return entries;
   }
 
-  /** Compares with the record, and with the configuration where YAML has only one spelling. */
-  public Drift drift(Map<String, String> recorded, String configuration) {
+  /** Compares with the record, the files, and the configuration where YAML has one spelling. */
+  public Drift drift(
+      Map<String, String> recorded,
+      String configuration,
+      Function<String, @Nullable String> fileText) {
     Map<String, String> all = new TreeMap<>(values);
     recorded.keySet().forEach(name -> all.putIfAbsent(name, "(default)"));
     Drift.Collector drift = new Drift.Collector();
@@ -75,9 +87,14 @@ public record ProgramSettings(
       String seen = recorded.getOrDefault(each.getKey(), "(default)");
       String line = each.getKey() + (each.getKey().startsWith("--") ? "=" : ": ") + seen;
       boolean isEdited =
-          line.matches("--[\\w/.,=-]+|\\w+: (true|[1-9]\\d{0,5})")
-              && !configuration.isEmpty()
-              && configuration.lines().noneMatch(present -> present.endsWith(line));
+          files.containsKey(each.getKey())
+              ? seen.equals(each.getValue())
+                  && !Objects.equals(files.get(each.getKey()), fileText.apply(each.getKey()))
+              : line.matches(ONE_SPELLING)
+                  && !configuration.isEmpty()
+                  && !(configuration + "\n")
+                      .replace("\"", "")
+                      .contains(line.replace("\"", "") + "\n");
       drift.compare(each.getKey(), isEdited ? "(edited)" : seen, each.getValue());
     }
     return drift.drift();

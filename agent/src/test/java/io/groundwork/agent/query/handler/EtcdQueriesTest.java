@@ -8,12 +8,14 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.EtcdAnswer;
 import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -237,5 +239,19 @@ class EtcdQueriesTest {
         .asString()
         .contains("it has failed");
     assertThat(commands).noneMatch(each -> each.contains("snapshot save"));
+  }
+
+  @Test
+  void settingsInConfigMapsAreDueAfterARestore() throws IOException {
+    ProgramSettings wanted = new ProgramSettings(Map.of("--v", "2"), Map.of(), "", "");
+    String path = ProgramSettings.recordPath("kube-scheduler");
+    write(path, ProgramSettings.recordText(wanted.values()));
+    prepare();
+
+    answer(new EtcdQuery.ReplaceData("before", List.of(), MILLIS));
+
+    Map<String, String> record = ProgramSettings.parseRecord(Files.readString(at(path)));
+    assertThat(wanted.drift(record, "", file -> "").has("ConfigMap")).isTrue();
+    assertThat(at(ProgramSettings.recordPath("kube-apiserver"))).doesNotExist();
   }
 }

@@ -89,7 +89,7 @@ public record EtcdRestoreOperation(
     PlanContext withArchives =
         rebuilt.isEmpty() ? hosts : new Preflight(context).withOthersUnreachable(hosts.facts());
     describe(context, restore);
-    restore.versionWarning().ifPresent(context::report);
+    restore.warnings().forEach(context::report);
     if (!options.dryRun()) {
       review.confirm(
           options.consent(),

@@ -264,4 +264,24 @@ class EtcdRestoreOperationTest {
 
     assertThatThrownBy(this::restore).hasMessageContaining("Delete it from the inventory");
   }
+
+  @Test
+  void aKeyThatWasWithdrawnSinceTheBackupIsNamed() {
+    List<NodeFile> files = new ArrayList<>(saved.get("cp1").files().subList(0, 2));
+    files.add(
+        file(
+            StaticPodManifest.path("kube-apiserver"),
+            "    - --encryption-provider-config=/etc/kubernetes/keys\n    image: api:v1.34.3"));
+    files.add(
+        file(
+            "/etc/kubernetes/keys",
+            "resources: [{resources: [secrets], providers: [aescbc: {keys: [{name: old, secret: b25l}]}]}]"));
+    saved.put("cp1", new NodeFiles(files));
+    dryRun = true;
+
+    restore();
+
+    assertThat(scenario.events(Event.Finding.class))
+        .anyMatch(each -> each.seen().endsWith("lacks the backup's aescbc old for secrets"));
+  }
 }

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Runtime;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.component.kubeadm.node.PodSubnet;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -212,7 +213,7 @@ final class ClusterValidation {
     return network == null ? null : SettingRules.digests(network.sha512(), network.sha256());
   }
 
-  private static @Nullable Violation manifest(String name, SourceFile file) {
+  private static @Nullable Violation manifest(String name, UserManifest file) {
     return name.matches("[\\w-]{1,63}")
         ? SettingRules.digests(file.sha512(), file.sha256())
         : new Violation(

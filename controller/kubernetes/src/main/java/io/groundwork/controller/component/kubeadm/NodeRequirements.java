@@ -47,7 +47,6 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Collects what a Kubernetes node needs of its host: archives, ports, and the paths to read first.
@@ -92,8 +91,9 @@ final class NodeRequirements {
       requirements.inspect(
           List.of(ClusterUpgrade.SNAPSHOTS.path(), RoutedNetwork.INSTALLED_SCRIPT));
       cluster.images().forEach(each -> requirements.archive(file("images", each, OTHER_FILE)));
-      for (Map.Entry<String, SourceFile> each : cluster.manifests().entrySet()) {
-        requirements.archive(file("manifests." + each.getKey(), each.getValue(), USER_FILE));
+      for (var each : cluster.manifests().entrySet()) {
+        requirements.archive(
+            file("manifests." + each.getKey(), each.getValue().source(), USER_FILE));
       }
       SourceFile network = cluster.network();
       if (network != null) {

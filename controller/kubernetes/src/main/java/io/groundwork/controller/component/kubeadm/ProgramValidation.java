@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm;
 
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
@@ -69,7 +70,7 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
     if (name.equals("disable-admission-plugins") && value.contains("NodeRestriction")) {
       return new Violation("NodeRestriction keeps a node from changing others", "leave it enabled");
     }
-    if (name.matches(ControlPlaneServer.FILE) && value.matches("[^/].*")) {
+    if (name.matches(ProgramSettings.FILE_ARGUMENT) && value.matches("[^/].*")) {
       return new Violation(value + " is not in files", "list it, or name its path on the nodes");
     }
     if (name.equals(ControlPlaneServer.AUDIT_LOG)

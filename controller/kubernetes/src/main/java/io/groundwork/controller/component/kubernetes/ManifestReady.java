@@ -5,6 +5,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,10 +14,16 @@ import java.util.stream.Stream;
  * Passes when the Deployments, StatefulSets and DaemonSets of a user's manifest are ready, and its
  * Jobs are complete.
  *
+ * @param start of the run, by the clock of the control plane
  * @param isAwaited false in a run that does not apply the manifest
  */
 record ManifestReady(
-    String component, String controlPlane, String manifest, String directory, boolean isAwaited)
+    String component,
+    String controlPlane,
+    String manifest,
+    String directory,
+    Instant start,
+    boolean isAwaited)
     implements Gate {
   /** What is read of each object. Of two paths in one column, an object has only one. */
   private enum Column {
@@ -62,7 +69,7 @@ record ManifestReady(
 
   @Override
   public Gate withoutChanges() {
-    return new ManifestReady(component, controlPlane, manifest, directory, false);
+    return new ManifestReady(component, controlPlane, manifest, directory, start, false);
   }
 
   @Override
@@ -110,9 +117,12 @@ record ManifestReady(
                     Column.UPDATED.number(row));
     String selector = Column.LABELS.text(row).replaceAll("[{}\"]", "").replace(':', '=');
     Verdict pods =
-        new PodProblems(controlPlane, namespace, nodeQueries).explain(selector, object + state);
+        new PodProblems(controlPlane, namespace, nodeQueries)
+            .explain(selector, object + state, start);
+    String why = pods.why() + "; to go on without it, set wait: false in manifests." + manifest;
     // A pod of the former manifest may have the very problem that this one corrects.
-    return Optional.of(hasOldPods(row) ? new Verdict.NotYet(pods.why()) : pods);
+    boolean isPermanent = pods instanceof Verdict.Never && !hasOldPods(row);
+    return Optional.of(isPermanent ? new Verdict.Never(why) : new Verdict.NotYet(why));
   }
 
   private static boolean hasCondition(List<String> row, String type) {

@@ -46,7 +46,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
   }
 
   /** Returns the verdict with the problem of each pod, after a summary. */
-  Verdict explain(String selector, String summary) {
+  Verdict explain(String selector, String summary, Instant since) {
     QueryResult<Answer.Text> list = list("pods", selector, PodState.COLUMNS);
     if (!list.isAnswered()) {
       return new Verdict.NotYet(summary + "; " + list.why());
@@ -54,7 +54,11 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
     Map<PodProblem, List<String>> problems = new LinkedHashMap<>();
     for (PodState pod : PodState.parse(list.answer().text())) {
       if (!pod.isReady()) {
-        problems.computeIfAbsent(problem(pod), each -> new ArrayList<>()).add(pod.name());
+        PodProblem found = problem(pod);
+        // Until its next attempt, an older pod shows a failure that may have been corrected.
+        boolean isOld = pod.created().compareTo(since.toString()) < 0;
+        PodProblem problem = isOld ? new PodProblem(found.text(), false) : found;
+        problems.computeIfAbsent(problem, each -> new ArrayList<>()).add(pod.name());
       }
     }
     StringJoiner text = new StringJoiner("; ").add(summary);

@@ -13,9 +13,10 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
-import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,13 +44,15 @@ public final class UserManifests {
     if (first == null || !component.equals(last) || planContext.isRepair()) {
       return List.of();
     }
+    Instant start = Instant.ofEpochMilli(planContext.facts(first).clockMillis());
     List<Phase> phases = new ArrayList<>();
     for (String name : listed(planContext).keySet()) {
       String path = directory(name) + "/" + file(planContext, name).program();
       List<Resource> objects = List.of(new KubernetesObjects("manifest " + name, "", path));
-      Gate ready = new ManifestReady(component, first.name(), name, directory(name), true);
+      Gate ready = new ManifestReady(component, first.name(), name, directory(name), start, true);
       Phase phase = new Phase(component, "Manifests", Map.of(first.name(), objects));
-      phases.add(phase.withGates(List.of(ready)));
+      boolean waits = requireNonNull(listed(planContext).get(name)).wait_();
+      phases.add(waits ? phase.withGates(List.of(ready)) : phase);
     }
     return phases;
   }
@@ -97,7 +100,7 @@ public final class UserManifests {
         directory(name), stored, false, file.name(), file.algorithm(), file.digest(), file.size());
   }
 
-  private static Map<String, SourceFile> listed(PlanContext planContext) {
+  private static Map<String, UserManifest> listed(PlanContext planContext) {
     return KubernetesCluster.of(planContext)
         .map(cluster -> cluster.settings().manifests())
         .orElse(Map.of());

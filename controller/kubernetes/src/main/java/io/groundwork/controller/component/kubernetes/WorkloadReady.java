@@ -5,6 +5,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -94,8 +95,9 @@ public record WorkloadReady(
     // A Deployment keeps the old pod until the new one is ready.
     boolean hasOldPods = number(cells[6]) > wanted;
     if (ready < wanted || hasOldPods) {
+      String why = hasOldPods ? text + ", but not yet with the new configuration" : text;
       return new PodProblems(controlPlane, namespace, nodeQueries)
-          .explain(selector, hasOldPods ? text + ", but not yet with the new configuration" : text);
+          .explain(selector, why, Instant.EPOCH);
     }
     return updated < wanted
         ? new Verdict.NotYet(text + ", " + updated + " with the new configuration")

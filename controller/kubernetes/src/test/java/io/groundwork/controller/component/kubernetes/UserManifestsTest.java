@@ -16,6 +16,7 @@ import io.groundwork.controller.component.kubeadm.KubeadmComponent;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetesstorage.KubernetesStorageComponent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,12 +103,44 @@ class UserManifestsTest {
    batch/v1 Job|a|b||1||||||||[{"status":"True","type":"Complete"}] ; ''
    """)
   void workloadsAndJobsAreAwaited(String row, String why) {
-    Gate gate = new ManifestReady("kubeadm", "cp1", "web", "/manifest-web", true);
+    Gate gate = new ManifestReady("kubeadm", "cp1", "web", "/manifest-web", Instant.EPOCH, true);
     NodeQueries answers =
         (host, query) ->
             new Answer.Text(
                 query instanceof KubernetesQuery.ObjectsOfFiles ? row.replace('|', '\t') : "");
-    assertThat(gate.check(answers).why()).isEqualTo(why);
+    assertThat(gate.check(answers).why())
+        .isEqualTo(
+            why.isEmpty() ? "" : why + "; to go on without it, set wait: false in manifests.web");
     assertThat(gate.withoutChanges().check(answers)).isInstanceOf(Verdict.Pass.class);
+  }
+
+  @Test
+  void aManifestWithWaitFalseIsOnlyApplied() {
+    List<Phase> phases = cluster.set(SETTING + "/web/wait", "false").phases("kubeadm");
+    assertThat(objects(phases)).contains("objects manifest web");
+    assertThat(phases)
+        .flatMap(Phase::gates)
+        .map(Gate::name)
+        .contains("manifest api ready")
+        .doesNotContain("manifest web ready");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-01T09:59:00Z, false", "2026-01-01T10:01:00Z, true"})
+  void onlyAPodOfThisRunEndsTheWaitEarly(String created, boolean ends) {
+    Instant start = Instant.parse("2026-01-01T10:00:00.5Z");
+    Gate gate = new ManifestReady("kubeadm", "cp1", "web", "/manifest-web", start, true);
+    String deployment = "apps/v1 Deployment|a|b||1|1|1|1|0|1".replace('|', '\t');
+    String pod =
+        ("@pod|b-1|" + created + "||False|0|||ImagePullBackOff|unauthorized").replace('|', '\t');
+
+    Verdict verdict =
+        gate.check(
+            (host, query) ->
+                new Answer.Text(
+                    query instanceof KubernetesQuery.ObjectsOfFiles ? deployment : pod));
+
+    assertThat(verdict.why()).contains("unauthorized");
+    assertThat(verdict instanceof Verdict.Never).isEqualTo(ends);
   }
 }

@@ -18,9 +18,6 @@ import java.util.TreeMap;
 public record ControlPlaneServer(String setting, String section, ServerSettings given) {
   public static final String AUDIT_LOG = "audit-log-path";
 
-  /** The arguments that name a file to read. */
-  public static final String FILE = ".*-file|(?!runtime-).*config";
-
   /** What kubeadm mounts by itself. */
   private static final String MOUNTED = "/etc/kubernetes/(pki/.*|[\\w-]+\\.conf)";
 
@@ -78,7 +75,7 @@ public record ControlPlaneServer(String setting, String section, ServerSettings 
       }
       if (argument.getKey().equals(AUDIT_LOG)) {
         volumes.put(path, volume(AUDIT_LOG, path.replaceFirst("/[^/]*$", ""), "DirectoryOrCreate"));
-      } else if (argument.getKey().matches(FILE)) {
+      } else if (argument.getKey().matches(ProgramSettings.FILE_ARGUMENT)) {
         volumes.put(path, volume("host-" + argument.getKey(), path, "File"));
       }
     }

@@ -90,7 +90,7 @@ public record EtcdRestore(
   }
 
   /** Returns the files with which a control plane will start. */
-  private NodeFiles files(KubeNode node) {
+  NodeFiles files(KubeNode node) {
     return rebuilt().contains(node)
         ? Objects.requireNonNull(saved.get(node.name()))
         : present(node);
@@ -105,9 +105,10 @@ public record EtcdRestore(
     return new EtcdRestoreChecks(this).refusal(cluster);
   }
 
-  /** Returns what is left to do after the restore of a backup from before an upgrade. */
-  public Optional<Finding> versionWarning() {
-    return new EtcdRestoreChecks(this).versionWarning();
+  /** Returns what to do about a backup from before an upgrade or a change of keys. */
+  public List<Finding> warnings() {
+    EtcdRestoreChecks checks = new EtcdRestoreChecks(this);
+    return Stream.concat(checks.keyWarning().stream(), checks.versionWarning().stream()).toList();
   }
 
   static Optional<String> tag(StaticPodManifest manifest) {

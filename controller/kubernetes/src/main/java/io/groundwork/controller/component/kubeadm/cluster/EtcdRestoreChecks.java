@@ -1,6 +1,9 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.query.EtcdAnswer.NodeFiles;
+import io.groundwork.agent.resource.kubernetes.EncryptionConfiguration;
+import io.groundwork.agent.resource.kubernetes.EncryptionKeys;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -124,10 +127,35 @@ record EtcdRestoreChecks(EtcdRestore restore) {
                     + ", and the nodes keep "
                     + installed,
                 "kube-proxy, CoreDNS and kubeadm's configuration go back to the backup's version, whose images the nodes need",
-                "Afterwards, run as root on "
+                "Afterwards, run install if the inventory sets arguments. Then run as root on "
                     + first.name()
                     + ": kubeadm upgrade apply v"
                     + installed));
+  }
+
+  /** Warns of keys that were withdrawn since the backup. */
+  Optional<Finding> keyWarning() {
+    List<String> lost =
+        restore.controlPlanes().stream()
+            .map(node -> keys(restore.files(node)))
+            .flatMap(own -> restore.saved().values().stream().map(old -> keys(old).missingIn(own)))
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    return lost.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.warning(
+                null,
+                "restore-etcd",
+                "encryption-provider-config lacks the backup's " + String.join(", ", lost),
+                "Secrets that were written with it cannot be read",
+                "First add it after the present keys, and run install. If the API is down, add it to that file on each control plane, too."));
+  }
+
+  private static EncryptionConfiguration keys(NodeFiles files) {
+    String path = EncryptionKeys.file(files.manifest(ProgramSettings.API_SERVER).text());
+    return new EncryptionConfiguration(files.text(path));
   }
 
   static Optional<Refusal> refuse(String why, String next) {

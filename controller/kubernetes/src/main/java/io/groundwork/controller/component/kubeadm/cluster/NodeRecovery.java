@@ -45,10 +45,11 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
 
   /** A control plane joins with the cluster's arguments, but with the inventory's files. */
   private Optional<Refusal> pendingSettings() {
-    String next = "Nothing was changed. Bring it back with the settings in force, then edit them.";
+    String next =
+        "Nothing was changed. Bring it back with the settings in force, then edit them. After a restore of etcd, run install first.";
     return cluster().members(rest).stream()
         .limit(isControlPlane() ? 1 : 0)
-        .flatMap(node -> new NodeSettings(rest.inventory(), cluster(), node).due().stream())
+        .flatMap(node -> new NodeSettings(rest.inventory(), cluster(), node).notInForce().stream())
         .filter(due -> StaticPodManifest.SERVERS.contains(due.program()))
         .findFirst()
         .map(due -> new Refusal(REFUSED, "the inventory changes the " + due.id(), next));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.KubernetesSettings;
 import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
@@ -32,13 +33,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the programs of a node whose settings differ from the inventory's. */
 public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeNode node) {
   public static List<FactRequest<?>> requests(KubernetesClusterSettings cluster) {
     List<String> programs = new ArrayList<>(List.of(KUBELET, PROXY));
-    ControlPlaneServer.all(cluster).forEach(server -> programs.add(server.program()));
     List<FactRequest<?>> requests = PathState.of(List.of(ProgramSettings.FOLDER));
+    for (ControlPlaneServer server : ControlPlaneServer.all(cluster)) {
+      programs.add(server.program());
+      server.given().files().forEach(file -> requests.add(new PrivateFile(server.path(file))));
+    }
     programs.forEach(
         each -> requests.addAll(List.of(record(each), configuration(each), formerFiles(each))));
     return requests;
@@ -84,6 +90,11 @@ public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeN
     return all().stream().filter(this::isDue).toList();
   }
 
+  /** Returns what is due for another reason than an edit on the node. */
+  List<KubernetesSettings> notInForce() {
+    return all().stream().filter(each -> differs(each, "", each.wanted().files()::get)).toList();
+  }
+
   List<KubernetesSettings> all() {
     // The settings change before an upgrade, so the kubeadm of the former version reads them.
     Optional<Version> version = node.isMember() ? new NodeVersion(node).oldest() : Optional.empty();
@@ -108,7 +119,12 @@ public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeN
   private KubernetesSettings of(String program, ProgramSettings wanted) {
     List<String> accepted = List.copyOf(node.host().accept());
     return new KubernetesSettings(
-        program, wanted, KubeNode.nodeName(node.host()), node.isMember(), accepted);
+        program,
+        wanted,
+        KubeNode.nodeName(node.host()),
+        node.isMember(),
+        accepted,
+        cluster.controlPlanes().size());
   }
 
   private ProgramSettings server(ControlPlaneServer server, KubeadmConfig config) {
@@ -146,12 +162,17 @@ public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeN
   }
 
   private boolean isDue(KubernetesSettings each) {
+    String present = node.facts().text(configuration(each.program())).orElse("");
+    return differs(each, present, path -> node.facts().text(new PrivateFile(path)).orElse(""));
+  }
+
+  private boolean differs(
+      KubernetesSettings each, String present, Function<String, @Nullable String> files) {
     String record =
         node.facts().text(record(each.program())).orElse(ProgramSettings.recordText(Map.of()));
-    String present = node.facts().text(configuration(each.program())).orElse("");
     try {
       return isInterrupted(each.program())
-          || !each.wanted().drift(ProgramSettings.parseRecord(record), present).isEmpty();
+          || !each.wanted().drift(ProgramSettings.parseRecord(record), present, files).isEmpty();
     } catch (IOException e) {
       return true; // The resource reports why its record cannot be read.
     }

@@ -74,7 +74,7 @@ public record KubernetesClusterSettings(
             value = DEPENDS,
             note = "Added or changed: applied. Removed: a warning, and its objects stay.",
             see = "docs/guides/kubernetes-manifests.md")
-        Map<String, SourceFile> manifests) {
+        Map<String, UserManifest> manifests) {
 
   /** The registry of the Kubernetes project. */
   public static final String REGISTRY = "registry.k8s.io";
@@ -97,6 +97,18 @@ public record KubernetesClusterSettings(
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
       @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {}
+
+  /** An entry of {@code manifests}. */
+  public record UserManifest(
+      @Setting(doc = "Path, or file: or https: URL.", required = true) String file,
+      @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
+      @Setting(doc = "Whether its workloads and Jobs are awaited.", value = "true") boolean wait_) {
+    public SourceFile source() {
+      return new SourceFile(file, sha512, sha256, download);
+    }
+  }
 
   /** Checks whether routes between the nodes connect the pods. */
   public boolean usesRoutes() {

@@ -2,10 +2,12 @@ package io.groundwork.controller.component.kubeadm.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.KubernetesSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.kubernetes.ProgramSettings;
+import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.kubeadm.KubeadmComponent;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -127,5 +129,32 @@ class NodeSettingsTest {
     set(name, value);
     assertThat(cluster.validate("kubeadm").messagesWithPlace())
         .anyMatch(each -> each.contains(problem));
+  }
+
+  @Test
+  void keptKeysAreDueAlsoWithoutSettings() {
+    cluster
+        .facts("cp1")
+        .file(ProgramSettings.recordPath("kube-apiserver"), "format=1\nkeys=kept\n");
+
+    assertThat(turns()).containsExactly("[cp1] after [cp2, cp3]");
+    assertThat(refusalOfRebuild()).contains("settings of kube-apiserver");
+  }
+
+  @Test
+  void anEditedFileIsDueAndHindersNoRebuild(@TempDir Path folder) throws IOException {
+    Path policy = Files.writeString(folder.resolve("audit.yaml"), "kind: Policy\n");
+    set("cluster/api_server", "{files: [" + policy + "]}");
+    String path = ProgramSettings.folder("kube-apiserver") + "/audit.yaml";
+    String record = "format=1\n" + path + "=" + HexDigest.sha256(Files.readAllBytes(policy));
+    for (String host : List.of("cp1", "cp2", "cp3")) {
+      cluster
+          .facts(host)
+          .file(ProgramSettings.recordPath("kube-apiserver"), record)
+          .file(new PrivateFile(path), host.equals("cp1") ? "edited" : "kind: Policy\n");
+    }
+
+    assertThat(turns()).containsExactly("[cp1] after [cp2, cp3]");
+    assertThat(refusalOfRebuild()).isEmpty();
   }
 }
