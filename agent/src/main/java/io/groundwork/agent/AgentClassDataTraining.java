@@ -121,7 +121,7 @@ final class AgentClassDataTraining {
    * Creates one resource of each type by reflection, for class-data training. None of them exists
    * on the node.
    */
-  private static final class SampleResources {
+  static final class SampleResources {
 
     static List<Resource> resources() throws ReflectiveOperationException {
       List<Resource> samples = new ArrayList<>();
@@ -157,6 +157,9 @@ final class AgentClassDataTraining {
       }
       if (type == List.class) {
         return List.of();
+      }
+      if (type == NodeQuery.class) {
+        return new NodeQuery.Clock(0);
       }
       if (type.isEnum()) {
         return type.getEnumConstants()[0];
