@@ -113,6 +113,7 @@ clusters:
     edits:
       - components/kafka/listeners/office/login: certificate
       - components/security/scram_port: 19094
+      - components/security/mechanisms: [SCRAM-SHA-512, SCRAM-SHA-256, PLAIN]
       - components/security/certificate_port: 19095
       - components/security/controller_port: 19096
       - components/security/oauth/issuer: https://other.example.com

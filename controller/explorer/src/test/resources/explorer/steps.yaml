@@ -171,6 +171,7 @@
   when: [security]
   edits:
     - {security/scram_port: 9194}
+    - {security/mechanisms: [SCRAM-SHA-512, SCRAM-SHA-256, PLAIN]}
     - {security/certificate_port: 9195}
     - {security/controller_port: 9196}
     - {security/zookeeper_port: 2282}

@@ -23,10 +23,10 @@ import io.groundwork.probe.cluster.ClusterSettings;
 import io.groundwork.probe.cluster.ConsumerLagReader;
 import io.groundwork.probe.cluster.KafkaAccountChanges;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
-import io.groundwork.probe.cluster.PasswordLogins;
 import io.groundwork.probe.cluster.ProcessReports;
 import io.groundwork.probe.cluster.UserQuotas;
 import io.groundwork.probe.connect.WorkerGroupReader;
+import io.groundwork.probe.login.MechanismLogins;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
 import io.groundwork.probe.moves.PreferredLeaders;
@@ -184,7 +184,7 @@ final class KafkaHandlers {
     table.on(
         KafkaQuery.Accounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).read(q));
-    table.on(LoginQuery.Passwords.class, (q, time) -> PasswordLogins.answer(q, time));
+    table.on(LoginQuery.Passwords.class, (q, time) -> new MechanismLogins(q, time).answer());
     table.on(
         KafkaQuery.ReviewAccounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).review(q.wanted()));

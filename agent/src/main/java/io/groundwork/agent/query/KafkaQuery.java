@@ -281,7 +281,11 @@ public sealed interface KafkaQuery<A extends Answer> extends NodeQuery<A>, NodeQ
    * @param passwords of the users to create or change
    */
   record ChangeAccounts(
-      String brokers, Map<String, String> passwords, WantedAccounts wanted, int timeoutMillis)
+      String brokers,
+      Map<String, String> passwords,
+      List<SaslMechanism> mechanisms,
+      WantedAccounts wanted,
+      int timeoutMillis)
       implements KafkaQuery<Answer.Text> {}
 
   /** Removes the ACLs of {@link AccountReview#replaced}. */

@@ -77,10 +77,11 @@ public sealed interface LoginQuery<A extends Answer> extends NodeQuery<A> {
   /**
    * Logs users in with their passwords. Answers like {@link KafkaQuery.Accounts}, for them alone.
    *
-   * @param logins host:port of the brokers' listeners for passwords, separated by commas
+   * @param logins SSL://host:port of one broker's listener for passwords
    * @param passwords by user
    */
-  record Passwords(String logins, Map<String, String> passwords, int timeoutMillis)
+  record Passwords(
+      String logins, SaslMechanism mechanism, Map<String, String> passwords, int timeoutMillis)
       implements LoginQuery<ClusterAnswer.Accounts>, Probed, ReadOnly<ClusterAnswer.Accounts> {
     @Override
     public String toString() {

@@ -10,9 +10,11 @@ import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaAcl;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.QueryTarget;
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.query.WantedAccounts;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
@@ -37,6 +39,7 @@ import java.util.function.Predicate;
  * @param removesOthers whether to remove also the users and rights that others have created
  * @param subjects see {@link WantedAccounts}
  * @param libraries the directories that may have Kafka's jars, for reading Connect's topic
+ * @param mechanisms that the brokers offer; Kafka stores a password for each kind of SCRAM
  * @param onlyAdds see {@link WantedAccounts}
  */
 public record KafkaAccounts(
@@ -48,6 +51,7 @@ public record KafkaAccounts(
     boolean removesOthers,
     Map<String, String> subjects,
     List<String> libraries,
+    List<SaslMechanism> mechanisms,
     boolean onlyAdds)
     implements KafkaResource {
   /** The state of an ACL that exists, and of a user whose password works. */
@@ -59,6 +63,8 @@ public record KafkaAccounts(
    */
   public static final String PLACEHOLDER = "groundwork-placeholder-64309";
 
+  private static final String SHA_256 = "SCRAM-SHA-256 for ";
+  private static final int LOGIN_MILLIS = 300;
   private static final int READ_MILLIS = 30_000;
   private static final int CHANGE_MILLIS = 60_000;
 
@@ -76,8 +82,19 @@ public record KafkaAccounts(
       List<String> rights,
       boolean removesOthers,
       Map<String, String> subjects,
-      List<String> libraries) {
-    this(unit, brokers, logins, passwords, rights, removesOthers, subjects, libraries, false);
+      List<String> libraries,
+      List<SaslMechanism> mechanisms) {
+    this(
+        unit,
+        brokers,
+        logins,
+        passwords,
+        rights,
+        removesOthers,
+        subjects,
+        libraries,
+        mechanisms,
+        false);
   }
 
   /** Returns only these accounts, as a change that takes nothing away. */
@@ -89,7 +106,16 @@ public record KafkaAccounts(
     List<String> ownRights =
         rights.stream().filter(each -> users.test(KafkaAcl.parse(each).user())).toList();
     return new KafkaAccounts(
-        unit, brokers, logins, ownPasswords, ownRights, false, ownSubjects, libraries, true);
+        unit,
+        brokers,
+        logins,
+        ownPasswords,
+        ownRights,
+        false,
+        ownSubjects,
+        libraries,
+        mechanisms,
+        true);
   }
 
   /** What the cluster says about the accounts, and the accounts as a change must name them. */
@@ -126,6 +152,9 @@ public record KafkaAccounts(
           .forEach(wanted::remove);
     }
     wanted.forEach((what, state) -> drift.compare(what, present.getOrDefault(what, ""), state));
+    if (!onlyAdds && mechanisms.contains(SaslMechanism.SCRAM_SHA_256)) {
+      compareSha256(node, drift);
+    }
     if (removesOthers) {
       present.keySet().stream()
           .filter(what -> !wanted.containsKey(what))
@@ -140,6 +169,22 @@ public record KafkaAccounts(
       }
     }
     return drift.drift();
+  }
+
+  private void compareSha256(NodeView node, Drift.Collector drift) throws IOException {
+    int millis = READ_MILLIS + LOGIN_MILLIS * passwords.size();
+    QueryResult<ClusterAnswer.Accounts> result =
+        node.ask(new LoginQuery.Passwords(logins, SaslMechanism.SCRAM_SHA_256, passwords, millis));
+    for (String user : passwords.keySet()) {
+      if (result.isAnswered()) {
+        drift.compare(
+            SHA_256 + user,
+            result.answer().states().getOrDefault(KafkaQuery.Accounts.USER + user, ""),
+            GRANTED);
+      } else {
+        drift.add(Difference.unanswered(SHA_256 + user, result.why(), GRANTED));
+      }
+    }
   }
 
   /**
@@ -200,10 +245,14 @@ public record KafkaAccounts(
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     Map<String, String> changed = new TreeMap<>(passwords);
-    changed.keySet().removeIf(user -> !drift.has(KafkaQuery.Accounts.USER + user));
+    changed
+        .keySet()
+        .removeIf(
+            user -> !drift.has(KafkaQuery.Accounts.USER + user) && !drift.has(SHA_256 + user));
     String unused =
         node.change(
-            new KafkaQuery.ChangeAccounts(brokers, changed, review(node).wanted(), CHANGE_MILLIS));
+            new KafkaQuery.ChangeAccounts(
+                brokers, changed, mechanisms, review(node).wanted(), CHANGE_MILLIS));
     BrokerAgreement.await(this, node);
   }
 }

@@ -193,6 +193,7 @@ class ResourceRulesTest {
             List.of("orders may READ topic orders"),
             true,
             Map.of(),
+            List.of(),
             List.of()),
         new KafkaTopics(
             "kafka.service",

@@ -112,11 +112,7 @@ public final class KafkaClientProperties {
     if (Files.exists(Path.of(GIVEN_AUTHORITY))) {
       // The file remains when brokers go back to Groundwork's own certificates.
       settings.remove("ssl.truststore.location");
-      settings.put(
-          "ssl.truststore.certificates",
-          read(GIVEN_AUTHORITY)
-              + "\n"
-              + read(certificateDirectory(DIRECTORIES) + "/authority.pem"));
+      settings.put("ssl.truststore.certificates", authoritiesForClients());
     }
     settings.put("security.protocol", "SASL_SSL");
     settings.put("sasl.mechanism", "SCRAM-SHA-512");
@@ -124,6 +120,14 @@ public final class KafkaClientProperties {
         "sasl.jaas.config",
         jaasConfig("org.apache.kafka.common.security.scram.ScramLoginModule", user, password));
     return settings;
+  }
+
+  /**
+   * Returns the CAs of the certificates that brokers may show to clients with a password, as PEM.
+   */
+  public static String authoritiesForClients() {
+    String own = read(certificateDirectory(DIRECTORIES) + "/authority.pem");
+    return Files.exists(Path.of(GIVEN_AUTHORITY)) ? read(GIVEN_AUTHORITY) + "\n" + own : own;
   }
 
   private static String read(String path) {

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.ConnectNames;
 import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.query.WantedAccounts;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -111,26 +113,28 @@ public final class KafkaAccountChanges {
     }
     create(comparison.missingAcls());
     delete(comparison.removedAcls());
-    deletePasswords(comparison.removedUsers(), stored);
-    List<UserScramCredentialAlteration> passwords = new ArrayList<>();
-    query
-        .passwords()
-        .forEach(
-            (user, password) ->
-                passwords.add(
-                    new UserScramCredentialUpsertion(user, StoredAccounts.OWN_KIND, password)));
-    passwords.removeIf(each -> comparison.keepsPassword(each.user()));
+    for (ScramMechanism mechanism : ScramMechanism.values()) {
+      deletePasswords(comparison.removedUsers(), mechanism, stored);
+    }
+    Map<String, String> passwords = new TreeMap<>(query.passwords());
+    passwords.keySet().removeIf(comparison::keepsPassword);
     // The warning about former logins advises the operator to delete them by hand.
     boolean mayBeDeletedByHand = !comparison.review().formerLogins().isEmpty();
     if (mayBeDeletedByHand
-        || passwords.stream().anyMatch(each -> PlaceholderUser.sharesBucketWith(each.user()))) {
+        || passwords.keySet().stream().anyMatch(PlaceholderUser::sharesBucketWith)) {
       PlaceholderUser placeholder =
           stored.placeholder().isAlone() && isKraftForGood()
               ? new PlaceholderUser(true, true)
               : stored.placeholder();
       alter(List.of(placeholder.newPassword(StoredAccounts.OWN_KIND.mechanism())));
     }
-    alter(passwords);
+    if (query.mechanisms().contains(SaslMechanism.SCRAM_SHA_256)) {
+      setPasswords(passwords, ScramMechanism.SCRAM_SHA_256);
+    } else {
+      // A retired password would be valid again if this mechanism returned.
+      deletePasswords(passwords.keySet(), ScramMechanism.SCRAM_SHA_256, stored);
+    }
+    setPasswords(passwords, StoredAccounts.OWN_KIND.mechanism());
     delete(record.entries().stream().filter(entry -> !entries.contains(entry)).toList());
     return new Answer.Text("changed users and ACLs");
   }
@@ -187,21 +191,28 @@ public final class KafkaAccountChanges {
   }
 
   /** A controller refuses a request that names a user twice, so each mechanism has its own. */
-  private void deletePasswords(Set<String> users, StoredAccounts stored)
+  private void deletePasswords(Set<String> users, ScramMechanism mechanism, StoredAccounts stored)
       throws UnansweredException, InterruptedException {
-    for (ScramMechanism mechanism : ScramMechanism.values()) {
-      List<UserScramCredentialAlteration> deletions = new ArrayList<>();
-      for (String user : users) {
-        if (stored.passwords().getOrDefault(user, List.of()).stream()
-            .anyMatch(kind -> kind.mechanism() == mechanism)) {
-          deletions.add(stored.placeholder().removal(user, mechanism));
-        }
-      }
-      if (!deletions.isEmpty()) {
-        alter(List.of(stored.placeholder().newPassword(mechanism)));
-        alter(deletions);
+    List<UserScramCredentialAlteration> deletions = new ArrayList<>();
+    for (String user : users) {
+      if (stored.passwords().getOrDefault(user, List.of()).stream()
+          .anyMatch(kind -> kind.mechanism() == mechanism)) {
+        deletions.add(stored.placeholder().removal(user, mechanism));
       }
     }
+    if (!deletions.isEmpty()) {
+      alter(List.of(stored.placeholder().newPassword(mechanism)));
+      alter(deletions);
+    }
+  }
+
+  private void setPasswords(Map<String, String> passwords, ScramMechanism mechanism)
+      throws UnansweredException, InterruptedException {
+    var kind = new ScramCredentialInfo(mechanism, StoredAccounts.OWN_KIND.iterations());
+    List<UserScramCredentialAlteration> changes = new ArrayList<>();
+    passwords.forEach(
+        (user, password) -> changes.add(new UserScramCredentialUpsertion(user, kind, password)));
+    alter(changes);
   }
 
   private void alter(List<UserScramCredentialAlteration> alterations)

@@ -2,7 +2,6 @@ package io.groundwork.probe.cluster;
 
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
@@ -18,7 +17,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 
 /** Tries the passwords of users, because Kafka does not show them. */
-public final class PasswordLogins {
+final class PasswordLogins {
   /** Users who are logged in at the same time; each has its own client. */
   private static final int LOGINS = 8;
 
@@ -30,13 +29,6 @@ public final class PasswordLogins {
     this.servers = servers;
     this.passwords = passwords;
     this.deadline = deadline;
-  }
-
-  public static ClusterAnswer.Accounts answer(LoginQuery.Passwords query, QueryDeadline deadline)
-      throws UnansweredException, InterruptedException {
-    return new ClusterAnswer.Accounts(
-        new PasswordLogins(query.logins(), query.passwords(), deadline)
-            .states(List.copyOf(query.passwords().keySet())));
   }
 
   /** Returns the entries of {@link ClusterAnswer.Accounts} for these users. */

@@ -7,6 +7,7 @@ import io.groundwork.probe.client.QueryDeadline;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -39,10 +40,18 @@ final class SaslConnection implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** Connects, and agrees on the mechanism. */
+  /** Connects, and agrees on the mechanism, or throws a {@link ProtocolException}. */
   static SaslConnection open(SaslListener listener, String mechanism, QueryDeadline deadline)
       throws IOException {
     String authority = Files.readString(Path.of(listener.authority()));
+    return open(
+        new InetSocketAddress(listener.address(), listener.port()), authority, mechanism, deadline);
+  }
+
+  /** Connects to a broker whose certificate is from one of the CAs in a PEM text. */
+  static SaslConnection open(
+      InetSocketAddress listener, String authority, String mechanism, QueryDeadline deadline)
+      throws IOException {
     SaslConnection connection = new SaslConnection(ProviderHttp.trusting(authority).createSocket());
     try {
       connection.begin(listener, mechanism, deadline);
@@ -53,16 +62,16 @@ final class SaslConnection implements AutoCloseable {
     }
   }
 
-  private void begin(SaslListener listener, String mechanism, QueryDeadline deadline)
+  private void begin(InetSocketAddress listener, String mechanism, QueryDeadline deadline)
       throws IOException {
-    socket.connect(
-        new InetSocketAddress(listener.address(), listener.port()), deadline.remainingMillis());
+    socket.connect(listener, deadline.remainingMillis());
     socket.setSoTimeout(deadline.remainingMillis());
     SaslHandshakeRequestData offer = new SaslHandshakeRequestData().setMechanism(mechanism);
     SaslHandshakeResponse reply =
         (SaslHandshakeResponse) send(new SaslHandshakeRequest(offer, VERSION));
     if (reply.error() != Errors.NONE) {
-      throw new IOException("it offers " + reply.enabledMechanisms() + ", and not " + mechanism);
+      throw new ProtocolException(
+          "it offers " + reply.enabledMechanisms() + ", and not " + mechanism);
     }
   }
 

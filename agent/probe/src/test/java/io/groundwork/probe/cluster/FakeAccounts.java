@@ -93,7 +93,11 @@ final class FakeAccounts {
         changes()
             .change(
                 new KafkaQuery.ChangeAccounts(
-                    "", accounts.passwords(), accounts.review(this::ask).wanted(), 60_000));
+                    "",
+                    accounts.passwords(),
+                    accounts.mechanisms(),
+                    accounts.review(this::ask).wanted(),
+                    60_000));
   }
 
   void clearForNewUsers(KafkaAccounts accounts) throws Exception {

@@ -33,7 +33,8 @@ class CorrectedPasswordsTest {
   private List<String> changes(Difference difference) {
     Map<String, String> users = Map.of("orders", "märked-1", "audit", "plain-2");
     return passwords.changes(
-        new KafkaAccounts("kafka.service", "", "", users, List.of(), false, Map.of(), List.of()),
+        new KafkaAccounts(
+            "kafka.service", "", "", users, List.of(), false, Map.of(), List.of(), List.of()),
         Drift.of(difference));
   }
 

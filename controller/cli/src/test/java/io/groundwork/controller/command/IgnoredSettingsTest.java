@@ -72,7 +72,7 @@ class IgnoredSettingsTest {
       textBlock =
           """
       required | kafka | properties: {ssl.client.auth: requested} | on the listener certificate, 'ssl.client.auth' has no effect: Groundwork sets required
-      both | kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-256} | kafka.listeners.NAME.login
+      both | kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-256} | security.mechanisms
       required | kafka | listeners: {apps: {port: 9200, network: 10.9.0.0/16}}, properties: {listener.name.apps.sasl.enabled.mechanisms: PLAIN} | sets SCRAM-SHA-512
       required | kafka | properties: {listener.name.scram.plain.sasl.jaas.config: x} | does not offer this mechanism
       required | kafka | properties: {listener.name.inner.max.connections: 5} | use one of certificate, scram
@@ -118,9 +118,10 @@ class IgnoredSettingsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      security | scram_port: 9092 | move kafka.port
-      security | controller_port: 9093 | move kafka-controller.port
       kafka | log_dir: /var/log/kafka | write logging: {directory
+      security | mechanisms: [GSSAPI] | use SCRAM-SHA-512, SCRAM-SHA-256, PLAIN
+      security | sasl_protocol: plain | mechanisms
+      security | scram_port: 9093, controller_port: 9093 | the same port as
       kafka | uid: 900 | user and group
       zookeeper | id: 1001 | only an adopted ensemble
       zookeeper | version: 3.4.14, properties: {admin.enableServer: true} | 3.4.14 is not supported

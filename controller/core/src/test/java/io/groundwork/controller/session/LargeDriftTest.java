@@ -19,7 +19,8 @@ class LargeDriftTest {
   @Test
   void aDriftThatIsLargerThanAFrameArrives() throws IOException {
     Resource noRights =
-        new KafkaAccounts("kafka.service", "", "", Map.of(), List.of(), true, Map.of(), List.of());
+        new KafkaAccounts(
+            "kafka.service", "", "", Map.of(), List.of(), true, Map.of(), List.of(), List.of());
     try (Session session = open()) {
       assertThat(session.observe(List.of(noRights)).get(0).drift().differences())
           .hasSize(PipedAgent.RIGHTS);

@@ -36,9 +36,14 @@ public final class Company {
 
   /** Starts the servers, and puts what the company hands out into a folder. */
   public static Company start(Lab lab, Path files) {
-    Path programs = Path.of(script("download"));
+    Path programs = downloadLibrdkafka();
     script("start", lab.directory().getFileName().toString(), HOST, files.toString());
-    return new Company(lab, files, programs.resolve("librdkafka"));
+    return new Company(lab, files, programs);
+  }
+
+  /** Returns the folder of a current librdkafka. Debian's cannot use SCRAM with Kafka 4. */
+  public static Path downloadLibrdkafka() {
+    return Path.of(script("download"), "librdkafka");
   }
 
   private static String script(String name, String... arguments) {

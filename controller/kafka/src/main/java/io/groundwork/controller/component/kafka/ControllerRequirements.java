@@ -8,6 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
+import io.groundwork.controller.component.kafka.cluster.PlainPorts;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.ControllerTakeover;
 import io.groundwork.controller.component.kafka.process.Plugins;
@@ -37,7 +38,11 @@ final class ControllerRequirements {
             .options(settings.jvmOptions())
             .heap(settings.heap().bytes())
             .waivers(List.of(PathFileSystem.DATA_PLACE))
-            .ports(List.of(RequiredPort.tcp("the controller's port", settings.port()).from(peers)))
+            .ports(
+                PlainPorts.isTakenByTls(inventory, host, settings.port())
+                    ? List.of()
+                    : List.of(
+                        RequiredPort.tcp("the controller's port", settings.port()).from(peers)))
             .inspect(ProgramDirectory.pathsToInspect(Broker.NAME))
             .request(new FactRequest.Locales())
             .inspect(StorageFormat.pathsToInspect(host))

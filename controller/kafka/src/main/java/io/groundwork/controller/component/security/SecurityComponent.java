@@ -105,6 +105,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   public void validate(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
     settings.check(host -> UserValidation.check(host), "users");
+    settings.check(host -> UserValidation.mechanisms(inventory, host), "mechanisms");
     GivenCertificates.of(inventory)
         .ifPresent(
             given ->
@@ -134,14 +135,12 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   }
 
   private static String portHint(Inventory inventory, String owner) {
-    String plain = Map.of(BROKER, "port", CONTROLLER, "port", ZOOKEEPER, "client_port").get(owner);
-    return plain == null || SecuritySettings.wanted(inventory).isPlain()
-        ? "another port"
-        : "set another port, or move "
-            + owner
-            + "."
-            + plain
-            + " if it has this one: it is closed, but stays reserved";
+    if (SecuritySettings.wanted(inventory).isPlain()) {
+      return "set another port; Kafka's plain ports are free only with encryption: required";
+    }
+    return owner.equals(ZOOKEEPER)
+        ? "set another port, or move zookeeper.client_port if it has this one: it is closed, but stays reserved"
+        : "another port";
   }
 
   @Override
@@ -164,7 +163,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
             .request(CredentialRecord.REQUEST)
             .fixes(List.of(CertificateExpiry.RENEWED, ClusterKeys.CHECK));
     if (host.has(BROKER)) {
-      requirements.request(AcceptedUsers.REQUEST, CompanyUsers.REQUEST);
+      requirements.request(AcceptedUsers.REQUEST, CompanyUsers.REQUEST, PlainPasswords.FINGERPRINT);
     }
     for (String service : EncryptedServices.of(host)) {
       HostIdentity identity = new HostIdentity(service);
@@ -277,6 +276,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
       new CredentialChecks(planContext, findings).checkPlan(change);
       new Reinstatement(planContext, findings).check(change);
       CompanyUsers.check(planContext, plan, change).ifPresent(findings::add);
+      new PlainPasswords(planContext).check(plan, change).ifPresent(findings::add);
       PendingUsers.warnOfStillValid(planContext, change).ifPresent(findings::add);
     }
   }

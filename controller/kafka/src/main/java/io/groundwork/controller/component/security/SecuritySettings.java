@@ -4,12 +4,14 @@ import static io.groundwork.inventory.OnChange.Effect.DEPENDS;
 import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of encryption and accounts in the inventory. */
@@ -63,6 +65,17 @@ public record SecuritySettings(
             note = "Clients need the new port before they connect again.",
             see = "docs/guides/changes.md#change-addresses-and-ports")
         int scramPort,
+    @Setting(
+            doc =
+                "SASL mechanisms for clients with a password, all inside TLS: SCRAM-SHA-512, and also SCRAM-SHA-256 or PLAIN.",
+            value = "[SCRAM-SHA-512]",
+            elsewhere = {"sasl", "sasl_mechanisms", "sasl_protocol", "sasl.enabled.mechanisms"})
+        @OnChange(
+            value = RESTART,
+            of = "kafka",
+            note = "With PLAIN, a new or removed user or password restarts the brokers, too.",
+            see = "docs/guides/existing-clients.md")
+        List<String> mechanisms,
     @Setting(
             doc = "Kafka's port for brokers, and for clients with a certificate (mTLS).",
             value = "9095")
@@ -152,6 +165,13 @@ public record SecuritySettings(
     Encryption(EncryptionStage stage) {
       this.stage = stage;
     }
+  }
+
+  /** Returns the mechanisms that brokers offer, in a fixed order. */
+  public List<SaslMechanism> offeredMechanisms() {
+    return Stream.of(SaslMechanism.values())
+        .filter(each -> each == SaslMechanism.SCRAM_SHA_512 || mechanisms.contains(each.text()))
+        .toList();
   }
 
   /** Returns the settings of a host. */

@@ -1,14 +1,17 @@
 package io.groundwork.controller.component.security;
 
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the users of the inventory. */
@@ -33,6 +36,26 @@ public final class UserValidation {
       }
     }
     return null;
+  }
+
+  static @Nullable Violation mechanisms(Inventory inventory, Host host) {
+    SecuritySettings settings = SecuritySettings.of(host);
+    List<String> known = Stream.of(SaslMechanism.values()).map(SaslMechanism::text).toList();
+    for (String name : settings.mechanisms()) {
+      if (!known.contains(name)) {
+        return new Violation(
+            "'" + name + "' is not a SASL mechanism for passwords",
+            "use " + String.join(", ", known) + "; kafka.listeners has OAuth and Kerberos");
+      }
+    }
+    SecuritySettings first = SecuritySettings.of(inventory.with(SecuritySettings.NAME).get(0));
+    if (!settings.offeredMechanisms().equals(first.offeredMechanisms())) {
+      return new Violation(
+          "the hosts have different mechanisms", "set them only under components.security");
+    }
+    return settings.mechanisms().contains(known.get(0))
+        ? null
+        : Violation.warning("SCRAM-SHA-512 stays on: Groundwork logs in with it", "add it");
   }
 
   /** Returns what is wrong with an account; null if nothing. */

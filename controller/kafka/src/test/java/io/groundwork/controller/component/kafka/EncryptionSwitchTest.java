@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Switches encryption on and off in a cluster with controllers. */
 class EncryptionSwitchTest {
@@ -238,5 +240,23 @@ class EncryptionSwitchTest {
         .map(Finding::seen)
         .anyMatch(seen -> seen.endsWith("there is none in " + other));
     assertThat(other).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"scram_port, 9092", "certificate_port, 9093", "controller_port, 9093"})
+  void tlsTakesAPlainPortOnlyOnceThatIsClosed(String setting, String port) {
+    String path = "/components/security/" + setting;
+    PlanContextBuilder cluster = secure(Kafka4Install.complete(), "both").set(path, port);
+    assertThat(cluster.validate().messagesWithHint())
+        .anyMatch(each -> each.contains("only with encryption: required"));
+
+    secure(cluster, "required").set(path, port);
+    assertThat(cluster.validate().messages()).isEmpty();
+    assertThat(cluster.preflight("kafka", "kafka-controller").toString())
+        .contains("with another port for TLS first");
+
+    new Kafka4Install(cluster.remove(path)).complete("node1", "node2", "node3");
+    assertThat(cluster.set(path, port).preflight("kafka", "kafka-controller").toString())
+        .doesNotContain("with another port for TLS first");
   }
 }

@@ -186,7 +186,11 @@ public final class AccountStages implements LiveStages {
             reading.brokers(),
             "ACLs recorded",
             new KafkaQuery.ChangeAccounts(
-                reading.brokers().servers(), Map.of(), reading.accounts().wanted(), ACL_MILLIS));
+                reading.brokers().servers(),
+                Map.of(),
+                List.of(),
+                reading.accounts().wanted(),
+                ACL_MILLIS));
   }
 
   private List<Stage> stage(

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.KafkaAcl;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.Phase;
@@ -60,8 +61,19 @@ public final class ClusterAccounts {
     accounts.passwords().keySet().forEach(user -> listed.add(KafkaQuery.Accounts.USER + user));
     List<Resource> resources = new ArrayList<>(List.of(accounts));
     resources.addAll(new ClusterBlocks(inventory, brokers).resources());
-    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources))
-        .withGates(List.of(new ListedAccounts(brokers, listed, accounts.removesOthers())));
+    List<Gate> gates = new ArrayList<>();
+    gates.add(new ListedAccounts(brokers, listed, accounts.removesOthers()));
+    if (accounts.mechanisms().size() > 1) {
+      String user =
+          accounts.passwords().keySet().stream()
+              .filter(settings.users()::containsKey)
+              .findFirst()
+              .orElse(null);
+      accounts
+          .mechanisms()
+          .forEach(each -> gates.add(new MechanismWorks(brokers, each, accounts, user)));
+    }
+    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources)).withGates(gates);
   }
 
   /**
@@ -119,7 +131,8 @@ public final class ClusterAccounts {
         acls.stream().map(KafkaAcl::text).toList(),
         settings.otherUsers() == Others.REMOVE,
         subjects,
-        libraries());
+        libraries(),
+        settings.offeredMechanisms());
   }
 
   /** The cluster stores it: another way to compute it would make every such user a new one. */

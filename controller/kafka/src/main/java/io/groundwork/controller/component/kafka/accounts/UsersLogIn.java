@@ -4,6 +4,7 @@ import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -84,7 +85,11 @@ public record UsersLogIn(Brokers brokers, Broker broker, Map<String, String> pas
   private QueryResult<ClusterAnswer.Accounts> logIn(NodeQueries nodeQueries) {
     return nodeQueries.ask(
         brokers.queryHost(),
-        new LoginQuery.Passwords(ClusterAccounts.logins(broker.host()), passwords, LOGIN_MILLIS));
+        new LoginQuery.Passwords(
+            ClusterAccounts.logins(broker.host()),
+            SaslMechanism.SCRAM_SHA_512,
+            passwords,
+            LOGIN_MILLIS));
   }
 
   private List<String> refused(ClusterAnswer.Accounts accounts) {

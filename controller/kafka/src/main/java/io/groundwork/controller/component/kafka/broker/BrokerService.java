@@ -22,6 +22,7 @@ import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.metrics.JmxAgent;
 import io.groundwork.controller.component.security.EnsembleCertificates;
+import io.groundwork.controller.component.security.PlainPasswords;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.service.LoginPath;
@@ -95,6 +96,7 @@ public record BrokerService(
                 host,
                 properties(broker, protocol),
                 JmxAgent.of(planContext, host, NAME)));
+    files.addAll(new PlainPasswords(planContext).files(host, broker.listeners().wanted()));
     files.addAll(broker.keptFiles().copies());
     files.addAll(new BrokerLogins(planContext, broker).files());
     if (brokers.stage().usesZooKeeper() && host.has(SecuritySettings.NAME)) {
@@ -145,8 +147,13 @@ public record BrokerService(
     options.addAll(logins.jvmOptions());
     KafkaSettings settings = broker.settings();
     LogFile log = LogFile.of(broker.host(), NAME, planContext.facts(broker.host()));
+    List<String> inputs = new ArrayList<>(process.inputs(PROPERTIES, agent));
+    if (PlainPasswords.areUsed(broker.host(), broker.listeners().wanted())) {
+      inputs.add(PlainPasswords.PATH);
+    }
     return process
         .unit("Kafka broker " + broker.id(), jdk, PROPERTIES, agent)
+        .inputs(inputs)
         .after(after())
         .data(settings.logDirs())
         .openFiles(128_000)

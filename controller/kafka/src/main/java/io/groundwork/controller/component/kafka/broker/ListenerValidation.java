@@ -14,6 +14,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
+import io.groundwork.controller.component.kafka.cluster.PlainPorts;
 import io.groundwork.controller.component.kafka.process.AdvertisedNames;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -110,7 +111,10 @@ public final class ListenerValidation {
   }
 
   private static @Nullable Violation check(Inventory inventory, Host host) {
-    Set<Integer> ports = new HashSet<>(List.of(Broker.settings(host).port()));
+    Set<Integer> ports = new HashSet<>();
+    if (SecuritySettings.wanted(inventory).isPlain()) {
+      ports.add(Broker.settings(host).port());
+    }
     for (Map.Entry<String, ListenerSettings> each :
         new TreeMap<>(Broker.settings(host).listeners()).entrySet()) {
       String name = each.getKey();
@@ -163,12 +167,14 @@ public final class ListenerValidation {
       }
       return ports;
     }
-    ports.add(
-        RequiredPort.tcp("Kafka's port", settings.port())
-            .from(brokers)
-            .from(controllers)
-            .from(ServiceAccounts.hosts(inventory))
-            .fromClients());
+    if (!PlainPorts.isTakenByTls(inventory, host, settings.port())) {
+      ports.add(
+          RequiredPort.tcp("Kafka's port", settings.port())
+              .from(brokers)
+              .from(controllers)
+              .from(ServiceAccounts.hosts(inventory))
+              .fromClients());
+    }
     new TreeMap<>(settings.listeners())
         .forEach(
             (name, listener) ->
@@ -189,8 +195,12 @@ public final class ListenerValidation {
 
   /** Checks that the host has an address in each network, and that the ports are free. */
   static void preflight(PlanContext planContext, Host host, Findings findings) {
-    PortCheck.checkSandboxed(
-        findings, host.name(), planContext.facts(host), planned(host), Broker.UNIT);
+    if (KeptListeners.of(host).isPresent()) {
+      PortCheck.checkSandboxed(
+          findings, host.name(), planContext.facts(host), planned(host), Broker.UNIT);
+    } else {
+      PlainPorts.check(planContext, host, planned(host).get(0), Broker.UNIT, findings);
+    }
     AdvertisedNames.preflight(planContext, host, findings);
     for (NetworkListener listener : NetworkListener.of(host, planContext.facts(host))) {
       if (listener.address().isEmpty()) {

@@ -13,17 +13,16 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
+import io.groundwork.controller.component.kafka.cluster.PlainPorts;
 import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
 import io.groundwork.controller.component.shared.check.HeapCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
-import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.inventory.Host;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -163,12 +162,8 @@ public final class ControllerPreflight {
       PlanContext planContext, Findings findings, Host host, Facts facts) {
     KafkaControllerSettings settings = Controllers.settings(host);
     KafkaSettings kafka = Controllers.kafka(planContext.inventory(), host);
-    PortCheck.checkSandboxed(
-        findings,
-        host.name(),
-        facts,
-        List.of(new PlannedPort(settings.port(), "kafka-controller.port", host.address())),
-        Controllers.UNIT);
+    var port = new PlannedPort(settings.port(), "kafka-controller.port", host.address());
+    PlainPorts.check(planContext, host, port, Controllers.UNIT, findings);
     UnitDropIns.check(findings, host.name(), facts, Controllers.UNIT);
     ControllerTakeover.keptFiles(planContext, host).check(findings, host.name());
     boolean awaitsDisk = DataDisks.isNotMountedYet(host, facts, settings.dataDir());

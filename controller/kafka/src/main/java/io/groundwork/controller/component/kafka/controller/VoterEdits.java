@@ -143,12 +143,12 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     }
   }
 
-  /** Either port counts, because a change of the encryption takes steps of its own. */
+  /** Either open port counts, because a change of the encryption takes steps of its own. */
   private boolean stays(ServiceAddress address) {
     for (Controller each : controllers.all()) {
       Host host = each.host();
       boolean hasPort =
-          address.port() == each.settings().port()
+          (each.listeners().present().isPlain() && address.port() == each.settings().port())
               || (host.has(SecuritySettings.NAME)
                   && address.port() == KafkaListeners.settings(host).controllerPort());
       if (hasPort

@@ -29,7 +29,7 @@ public final class IgnoredProperties {
   private static final String LISTENER = "listener.name.";
   private static final String MECHANISMS = "sasl.enabled.mechanisms";
   private static final String LOGIN =
-      "remove it; kafka.listeners.NAME.login selects how clients log in";
+      "remove it; security.mechanisms and kafka.listeners.NAME.login select how clients log in";
 
   private final String service;
   private final KafkaListeners listeners;
@@ -95,7 +95,8 @@ public final class IgnoredProperties {
   private static @Nullable Violation shadowed(Generated generated, String name, String value) {
     for (String listener : generated.names()) {
       String prefix = ListenerLines.prefix(listener);
-      String own = generated.lines().get(prefix + mechanism(generated, listener) + "." + name);
+      String own =
+          generated.lines().get(prefix + mechanisms(generated, listener).get(0) + "." + name);
       Violation violation =
           IgnoredValues.overridden(
               "on the listener " + listener + ", '" + name + "'",
@@ -130,16 +131,14 @@ public final class IgnoredProperties {
     return scope.length > 1
             && general.startsWith("sasl.")
             && listeners.wanted().isEncrypted()
-            && !scope[1].equals(mechanism(generated, listener))
+            && !mechanisms(generated, listener).contains(scope[1])
         ? ignored(name, "the listener " + listener + " does not offer this mechanism", LOGIN)
         : null;
   }
 
-  private static String mechanism(Generated generated, String listener) {
-    return generated
-        .lines()
-        .getOrDefault(ListenerLines.prefix(listener) + MECHANISMS, "")
-        .toLowerCase(Locale.ROOT);
+  private static List<String> mechanisms(Generated generated, String listener) {
+    String all = generated.lines().getOrDefault(ListenerLines.prefix(listener) + MECHANISMS, "");
+    return List.of(all.toLowerCase(Locale.ROOT).split(",", -1));
   }
 
   private static Violation ignored(String name, String why, String hint) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -11,6 +12,7 @@ import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientL
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.security.GivenCertificates;
 import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.controller.component.security.PlainPasswords;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -59,6 +61,9 @@ public final class ListenerLines {
         new ListenerLines(
             identity -> identity.acceptedPath(planContext), broker.listeners(), broker.host());
     all.addBroker(broker.networks());
+    if (PlainPasswords.areUsed(broker.host(), broker.listeners().wanted())) {
+      all.lines.putAll(PlainPasswords.providerLines(broker.settings().properties()));
+    }
     return all.lines;
   }
 
@@ -176,10 +181,15 @@ public final class ListenerLines {
     if (login == ClientLogin.CERTIFICATE) {
       lines.put(prefix(listener) + "ssl.client.auth", "required");
     } else if (login == ClientLogin.PASSWORD) {
-      lines.put(prefix(listener) + "sasl.enabled.mechanisms", "SCRAM-SHA-512");
-      lines.put(
-          prefix(listener) + "scram-sha-512.sasl.jaas.config",
-          "org.apache.kafka.common.security.scram.ScramLoginModule required;");
+      for (SaslMechanism each : KafkaListeners.settings(host).offeredMechanisms()) {
+        lines.merge(
+            prefix(listener) + "sasl.enabled.mechanisms", each.text(), (a, b) -> a + "," + b);
+        lines.put(
+            prefix(listener) + each.text().toLowerCase(Locale.ROOT) + ".sasl.jaas.config",
+            each == SaslMechanism.PLAIN
+                ? PlainPasswords.JAAS_CONFIG
+                : "org.apache.kafka.common.security.scram.ScramLoginModule required;");
+      }
     }
   }
 

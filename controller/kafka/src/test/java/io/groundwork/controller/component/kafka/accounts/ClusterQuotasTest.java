@@ -110,7 +110,9 @@ class ClusterQuotasTest {
     UnmatchedAcls.check(
         cluster.planContext(),
         Brokers.of(cluster.planContext()).orElseThrow(),
-        Map.of(new KafkaAccounts("", "", "", Map.of(), rights, false, Map.of(), List.of()), drift),
+        Map.of(
+            new KafkaAccounts("", "", "", Map.of(), rights, false, Map.of(), List.of(), List.of()),
+            drift),
         kafka,
         findings);
 

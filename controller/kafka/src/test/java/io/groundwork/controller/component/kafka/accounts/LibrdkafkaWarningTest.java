@@ -24,6 +24,7 @@ class LibrdkafkaWarningTest {
           List.of(),
           false,
           Map.of(),
+          List.of(),
           List.of());
 
   private static Optional<Finding> warning(PlanContextBuilder cluster, Drift drift) {

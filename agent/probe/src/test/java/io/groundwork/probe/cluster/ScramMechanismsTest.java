@@ -1,0 +1,51 @@
+package io.groundwork.probe.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.SaslMechanism;
+import io.groundwork.agent.resource.KafkaAccounts;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.junit.jupiter.api.Test;
+
+class ScramMechanismsTest {
+  private final FakeAccounts cluster = new FakeAccounts();
+
+  @Test
+  void aPasswordIsStoredForBothMechanisms() throws Exception {
+    cluster.install(withSha256("orders"));
+
+    assertThat(cluster.passwords.get("orders"))
+        .containsOnlyKeys(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+  }
+
+  @Test
+  void aNewPasswordLeavesNoFormerOneForAMechanismThatIsOff() throws Exception {
+    cluster.install(withSha256("orders"));
+    cluster.install(Listing.keeping("orders"));
+
+    assertThat(cluster.passwords.get("orders")).containsOnlyKeys(ScramMechanism.SCRAM_SHA_512);
+  }
+
+  @Test
+  void aRestartAfterADeletionKeepsTheOtherUsers() throws Exception {
+    cluster.install(withSha256("orders"));
+    cluster.install(withSha256("bob"));
+
+    assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_256)).containsExactly("bob");
+  }
+
+  private static KafkaAccounts withSha256(String user) {
+    return new KafkaAccounts(
+        "",
+        "",
+        "",
+        Map.of(user, "secret"),
+        List.of(),
+        false,
+        Map.of(),
+        List.of(),
+        List.of(SaslMechanism.values()));
+  }
+}

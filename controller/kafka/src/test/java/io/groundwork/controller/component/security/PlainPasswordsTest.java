@@ -1,0 +1,131 @@
+package io.groundwork.controller.component.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
+import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.PropertiesFormat;
+import io.groundwork.controller.component.RecordKeeper.Planned;
+import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PlainPasswordsTest {
+  private static final String SECURITY = "/components/security/";
+  private final PlanContextBuilder cluster = PlanContextBuilder.kafka4();
+
+  @BeforeEach
+  void offerPlain(@TempDir Path folder) {
+    cluster
+        .set(SECURITY + "encryption", "required")
+        .set(SECURITY + "authority", folder.toString())
+        .set(SECURITY + "mechanisms", "[PLAIN, SCRAM-SHA-512]")
+        .set(SECURITY + "users", "{a@b: {password: 'k7Qx\"ü'}, tls: {login: certificate}}");
+    new SecurityComponent().preflight(cluster.planContext(), new Findings());
+  }
+
+  @Test
+  void onlyAFileThatNoDiffShowsHasThePasswords() {
+    File file = passwords("node1");
+
+    assertThat(PropertiesFormat.parse(file.content()).getProperty("jaas"))
+        .endsWith("required \"user_a@b\"=\"k7Qx\\\"ü\";");
+    assertThat(file.shown(file.content().replace("k7Qx", "former"))).doesNotContain("former");
+    assertThat(cluster.resource(Service.class, "kafka", "node1").reads(file)).isTrue();
+    assertThat(properties()).contains("mechanisms=SCRAM-SHA-512,PLAIN\n").doesNotContain("k7Qx");
+  }
+
+  @Test
+  void theOperatorsConfigProvidersStay() {
+    cluster.set("/components/kafka/properties", "{config.providers: env}");
+
+    assertThat(properties()).contains("config.providers=env,groundwork\n");
+  }
+
+  @Test
+  void withoutTlsThePasswordsAreDeleted() {
+    installPasswords();
+    cluster.set(SECURITY + "encryption", "none");
+
+    assertThat(properties()).doesNotContain("sasl", "config.providers");
+    assertThat(cluster.resources("kafka", "node1"))
+        .map(Resource::id)
+        .filteredOn(id -> id.endsWith(PlainPasswords.PATH))
+        .hasSize(2)
+        .allMatch(id -> id.startsWith("no "));
+  }
+
+  @Test
+  void onlyACompleteInstallChangesUsersWithoutAFinding() {
+    installPasswords();
+    assertThat(findings("node2")).isEmpty();
+
+    cluster.set(SECURITY + "users/removed-earlier", "{}");
+
+    assertThat(findings("node2"))
+        .singleElement()
+        .asString()
+        .startsWith("ERROR the inventory has other users");
+    assertThat(findings("node1"))
+        .singleElement()
+        .asString()
+        .startsWith("WARNING")
+        .contains("node2", "node3");
+    assertThat(findings("node1", "node2", "node3")).isEmpty();
+  }
+
+  @Test
+  void aRefusedLoginClosesTheGate() {
+    Gate gate =
+        cluster.gates("kafka").stream()
+            .filter(each -> each.name().equals("login with PLAIN"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(
+            gate.check((host, query) -> new ClusterAnswer.Accounts(Map.of("user a@b", "refused"))))
+        .isInstanceOf(Verdict.NotYet.class);
+  }
+
+  private List<String> findings(String... hosts) {
+    List<Planned> plan = new ArrayList<>();
+    for (String host : hosts) {
+      cluster
+          .resources("kafka", host)
+          .forEach(each -> plan.add(new Planned(host, "kafka", each, Drift.NONE)));
+    }
+    Findings findings = new Findings();
+    new SecurityComponent()
+        .checkPlan(
+            cluster.planContext(),
+            plan,
+            (host, query) -> new ClusterAnswer.Accounts(Map.of()),
+            findings);
+    return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
+  }
+
+  private void installPasswords() {
+    cluster
+        .hosts()
+        .forEach(host -> cluster.facts(host).file(PlainPasswords.PATH, passwords(host).content()));
+  }
+
+  private File passwords(String host) {
+    return cluster.file(PlainPasswords.PATH, "kafka", host);
+  }
+
+  private String properties() {
+    return cluster.file("/etc/kafka/server.properties", "kafka", "node1").content();
+  }
+}
