@@ -13,7 +13,7 @@ Configuration:
       PatternLayout:
         pattern: "%d{yyyy-MM-dd HH:mm:ss,SSS} %p %m (%c)%n"
       SizeBasedTriggeringPolicy:
-        size: ${log.megabytes()}MB
+        size: ${log.sizeText()}
       DefaultRolloverStrategy:
         max: ${log.settings().keep()}
         fileIndex: min

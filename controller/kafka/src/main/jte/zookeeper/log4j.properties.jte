@@ -8,7 +8,7 @@ log4j.appender.console.layout.ConversionPattern=%p %m [%t] (%c{1})%n
 
 log4j.appender.file=org.apache.log4j.RollingFileAppender
 log4j.appender.file.File=${log.path()}
-log4j.appender.file.MaxFileSize=${log.megabytes()}MB
+log4j.appender.file.MaxFileSize=${log.sizeText()}
 log4j.appender.file.MaxBackupIndex=${log.settings().keep()}
 log4j.appender.file.layout=org.apache.log4j.PatternLayout
 log4j.appender.file.layout.ConversionPattern=%d{ISO8601} %p %m [%t] (%c)%n

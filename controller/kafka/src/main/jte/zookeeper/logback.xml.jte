@@ -14,7 +14,7 @@
       <maxIndex>${log.settings().keep()}</maxIndex>
     </rollingPolicy>
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
-      <maxFileSize>${log.megabytes()}MB</maxFileSize>
+      <maxFileSize>${log.sizeText()}</maxFileSize>
     </triggeringPolicy>
     <encoder>
       <pattern>%d{ISO8601} %p %m [%t] \(%logger\)%n</pattern>

@@ -27,6 +27,7 @@ public record JavaLink(String directory, String packageName) implements Resource
 
   private static final String JVMS = "/usr/lib/jvm";
   private static final Pattern HOME = Pattern.compile("(?m)^" + JVMS + "/([^/\\n]+)/");
+  private static final Pattern UPDATE = Pattern.compile("version \"(1\\.8|11)(?:\\.0[._](\\d+))?");
 
   public String path() {
     return directory + "/" + PREFIX + packageName;
@@ -56,8 +57,25 @@ public record JavaLink(String directory, String packageName) implements Resource
   @Override
   public void apply(Node node, Drift drift) throws IOException {
     String target = lastingPath(node, home(node));
+    if (packageName.matches("\\D*(1\\.8|8|11)\\b.*")) {
+      requireSafeUpdate(node, target + "/bin/java");
+    }
     ParentDirectories.make(node, path());
     node.link(path(), target);
+  }
+
+  /** Plans know only a package's feature release, and rely on this check for mTLS. */
+  private void requireSafeUpdate(Node node, String java) throws IOException {
+    CommandResult result = node.run(Duration.ofMinutes(1), List.of(java, "-Xmx32m", "-version"));
+    result.orThrow(java + " does not start");
+    var version = UPDATE.matcher(result.output());
+    if (!version.find()
+        || version.group(2) == null
+        || Integer.parseInt(version.group(2)) < (version.group(1).equals("11") ? 6 : 241)) {
+      throw new IOException(
+          "Java before 8u241 or 11.0.6 takes any trusted certificate for a CA; update the package "
+              + packageName);
+    }
   }
 
   /** A package may only add to the directory of another, as openjdk-17-jdk does. */

@@ -23,15 +23,19 @@ import java.util.Optional;
  * @param record directory with the copies, each at its own path below it
  * @param marker GROUNDWORK_UNIT=..., which the environment of the running process must contain;
  *     empty for none
+ * @param followsJava whether an update of Java's package makes a restart due, too
  */
-public record Service(String unit, List<String> inputs, String record, String marker)
+public record Service(
+    String unit, List<String> inputs, String record, String marker, boolean followsJava)
     implements Resource {
-  /** The reason for a restart of a service whose own files are all current. */
-  public static final Difference JAVA_UPDATED =
-      Difference.described(
-          Drift.RESTART,
-          "started before the update of Java's package",
-          "started with the current files");
+  public Service(String unit, List<String> inputs, String record, String marker) {
+    this(unit, inputs, record, marker, false);
+  }
+
+  /** Returns it with {@link #followsJava}. Every Java service has a marker. */
+  public Service followingJava() {
+    return marker.isEmpty() ? this : new Service(unit, inputs, record, marker, true);
+  }
 
   @Override
   public String id() {
@@ -93,10 +97,11 @@ public record Service(String unit, List<String> inputs, String record, String ma
         return restart("started with a different unit file");
       }
       boolean isUpdated =
-          environment.stream()
+          followsJava
+              && environment.stream()
                   .anyMatch(each -> each.matches("JAVA_HOME=.*/" + JavaLink.PREFIX + ".*"))
               && node.readLink("/proc/" + state.mainPid() + "/exe").endsWith(" (deleted)");
-      return isUpdated ? Optional.of(JAVA_UPDATED) : Optional.empty();
+      return isUpdated ? restart("started before the update of Java's package") : Optional.empty();
     } catch (NoSuchFileException e) {
       // It serves no more, so its next start interrupts nothing.
       return Optional.of(new Difference(Drift.RUNNING, "ended", "active"));

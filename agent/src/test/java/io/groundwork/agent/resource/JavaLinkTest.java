@@ -78,10 +78,31 @@ class JavaLinkTest {
     machine.put("/proc/812/environ", "JAVA_HOME=/opt/jdk/" + home + "\0GROUNDWORK_UNIT=1\0");
     Files.createSymbolicLink(machine.at("/proc/812/exe"), Path.of(program));
 
-    Drift drift =
-        new Service("kafka.service", List.of(), "/r", "GROUNDWORK_UNIT=1").observe(machine.view());
+    Service service = new Service("kafka.service", List.of(), "/r", "GROUNDWORK_UNIT=1");
 
-    assertThat(drift.needsRestart()).isEqualTo(restarts);
+    assertThat(service.followingJava().observe(machine.view()).needsRestart()).isEqualTo(restarts);
+    assertThat(service.observe(machine.view()).needsRestart()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "java-1.8.0-openjdk, 1.8.0_232, 1.8.0_242",
+    "openjdk-8-jre, 1.8.0_65, 1.8.0_412",
+    "openjdk-11-jre, 11.0.5, 11.0.6",
+    "zulu11, 11, 11.0.20.1"
+  })
+  void aJavaThatTakesUsersForAuthoritiesIsLinkedOnlyAfterItsUpdate(
+      String name, String old, String updated) throws IOException {
+    JavaLink early = new JavaLink("/opt/jdk", name);
+    String java = JVMS + "jre/bin/java";
+    machine.put("/var/lib/dpkg/info/" + name + ".list", java);
+    machine.put(java, "openjdk version \"" + old + "\"");
+    assertThatThrownBy(() -> early.apply(machine.node(), Drift.NONE))
+        .hasMessageContaining("update the package " + name);
+
+    machine.put(java, "openjdk version \"" + updated + "\"");
+    early.apply(machine.node(), Drift.NONE);
+    assertThat(early.observe(machine.view())).isEqualTo(Drift.NONE);
   }
 
   private void installPackage(String home, String links) throws IOException {

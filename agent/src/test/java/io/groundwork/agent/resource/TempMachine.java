@@ -258,6 +258,7 @@ public final class TempMachine implements CommandRunner {
           argv.contains("helm")
               ? kubernetes.run(argv)
               : new FakeApt(at("/var/lib/dpkg/status")).run(argv);
+      case "/usr/lib/jvm/jre/bin/java" -> new CommandResult(0, Files.readString(at(argv.get(0))));
       case "dpkg-query" ->
           new CommandResult(0, Files.readString(at("/var/lib/dpkg/info/" + argv.get(2) + ".list")));
       case "exportfs" -> {

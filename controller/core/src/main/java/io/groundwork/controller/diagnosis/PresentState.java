@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host answers the queries
  * @param signs what the diagnosis has seen
- * @param directories the service's data directories
+ * @param directories the service's data directories, and its logging.directory
  * @param user the service's user; null if it is unknown
  */
 public record PresentState(

@@ -43,19 +43,22 @@ final class DiskChecks {
       Collection<Component> components,
       Findings findings) {
     Facts facts = planContext.facts(host);
-    List<String> all = new ArrayList<>(SYSTEM);
+    List<String> data = new ArrayList<>();
     for (Component component : components) {
       if (host.has(component.schema().name())) {
         HostRequirements needs = component.requirements(planContext.inventory(), host);
-        all.addAll(needs.writtenDirectories());
+        data.addAll(needs.writtenDirectories());
       }
     }
+    List<String> all = new ArrayList<>(SYSTEM);
+    all.addAll(data);
     for (Map.Entry<String, LogSettings> log : LogSettings.on(host).entrySet()) {
       String path = log.getValue().directory();
       if (path != null) {
         all.add(path);
-        LogRules.preflight(
-            new HostCheck(findings, host.name(), "log-directory"), facts, log.getKey(), path);
+        HostCheck check = new HostCheck(findings, host.name(), "log-directory");
+        LogRules.preflight(check, facts, log.getKey(), path);
+        LogRules.checkOwner(check, facts, host, log.getKey(), data);
       }
     }
     writable(new HostCheck(findings, host.name(), "writable"), facts, all);

@@ -41,6 +41,21 @@ class LogSizeTest {
     assertThat(cluster.file(path, service, "node1").content()).isEqualTo(small);
   }
 
+  @ParameterizedTest
+  @CsvSource({"4, kafka, log4j2.yaml", "3, kafka, log4j.properties", "3, zookeeper, logback.xml"})
+  void removingTheSizeRestoresTheDefault(int kafka, String service, String name) {
+    PlanContextBuilder cluster =
+        kafka == 4 ? PlanContextBuilder.kafka4() : PlanContextBuilder.threeNodes();
+    String path = "/etc/" + service + "/" + name;
+    cluster.set("/components/" + service + "/logging", "{size: 10m}");
+    String installed = cluster.file(path, service, "node1").content();
+    assertThat(installed).contains("10240KB");
+    cluster.facts("node1").file(path, installed);
+
+    cluster.set("/components/" + service + "/logging", "{}");
+    assertThat(cluster.file(path, service, "node1").content()).contains("50MB");
+  }
+
   private static List<Finding> warnings(PlanContextBuilder cluster) {
     Findings findings = new Findings();
     LogFile.check(

@@ -7,7 +7,9 @@ import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,6 +47,7 @@ class LoggingTest {
         .contains(
             "file=/home/log/gc.log:time,tags:filecount=4,filesize=1024M",
             "\nEnvironment=SERVER_LOG=/home/log/server.log\n")
+        .containsPattern("RequiresMountsFor=/var/lib/.* /home/log\n")
         .doesNotContain("ProtectHome");
   }
 
@@ -103,5 +106,50 @@ class LoggingTest {
                 .validate(service)
                 .messagesWithHint())
         .anyMatch(each -> each.contains(message));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, root, 0, 1", "1000, ann, 998, 1", "998, kafka, 0, 0", "998, '', 998, 0"})
+  void aLogOfAnotherUserIsRefusedUntilItIsMoved(int uid, String owner, int dataUid, int errors) {
+    PlanContextBuilder cluster = cluster(4).set("/components/kafka/logging", "{directory: /log}");
+    cluster
+        .facts("node1")
+        .directory("/var/lib/kafka", dataUid, "")
+        .file("/log/server.log", uid, owner);
+    assertThat(ownerFindings(cluster).all()).hasSize(errors);
+
+    cluster.facts("node1").wipe("/log/server.log");
+    assertThat(ownerFindings(cluster).all()).isEmpty();
+  }
+
+  private static Findings ownerFindings(PlanContextBuilder cluster) {
+    Findings findings = new Findings();
+    LogRules.checkOwner(
+        new HostCheck(findings, "node1", "log-directory"),
+        cluster.gathered("node1"),
+        cluster.host("node1"),
+        "kafka",
+        List.of("/var/lib/kafka"));
+    return findings;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"null, 0", "'\"4.0\"', 1"})
+  void staticVotersTakeLevelsAtRunTimeIfTheirFeaturesAreKnown(String features, int changes) {
+    String service = "kafka-controller";
+    String path = "/etc/kafka-controller/log4j2.yaml";
+    PlanContextBuilder cluster = cluster(4).set("/components/kafka/features", features);
+    cluster
+        .facts("node1")
+        .file(
+            ServiceStartRecord.copyPath(Controllers.UNIT, path),
+            cluster.file(path, service, "node1").content())
+        .file(
+            ServiceStartRecord.copyPath(Controllers.UNIT, Controllers.PROPERTIES),
+            "controller.quorum.voters=1@a:9093\n");
+    cluster.set("/components/kafka-controller/logging", "{levels: {aa: DEBUG}}");
+    assertThat(cluster.resources(service, "node1"))
+        .filteredOn(KafkaLogLevels.class::isInstance)
+        .hasSize(changes);
   }
 }

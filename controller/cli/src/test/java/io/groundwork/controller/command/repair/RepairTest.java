@@ -255,4 +255,31 @@ class RepairTest {
     assertThat(cluster.expect(4, "rebuild --host node1").problems()).contains("unclean-election");
     assertThat(cluster.running(Broker.UNIT)).containsExactly("node4", "node5");
   }
+
+  @Test
+  void onlyInstallRestartsOtherMembersForAnUpdateOfJava() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    cluster.host("node1").onFormerJava.add(Broker.UNIT);
+    cluster.host("node2").running.remove(Broker.UNIT);
+
+    cluster.expect(0, "start");
+    assertThat(cluster.running(Broker.UNIT)).hasSize(3);
+    assertThat(cluster.host("node1").onFormerJava).containsExactly(Broker.UNIT);
+
+    cluster.expect(0, "install");
+    assertThat(cluster.host("node1").onFormerJava).isEmpty();
+  }
+
+  @Test
+  void theRestartForAnUpdateOfJavaWaitsInARepair() {
+    DamagedCluster cluster = DamagedCluster.installed(Mode.KRAFT, 3);
+    cluster.host("node1").onFormerJava.add(Broker.UNIT);
+    cluster.host("node2").running.remove(Broker.UNIT);
+    cluster.damage("node3", MACHINE_DOWN);
+
+    cluster.expect(4, "install");
+
+    assertThat(cluster.running(Broker.UNIT)).containsExactly("node1", "node2");
+    assertThat(cluster.host("node1").onFormerJava).containsExactly(Broker.UNIT);
+  }
 }

@@ -63,6 +63,9 @@ final class SimulatedHost extends FakeSession {
   /** The units that need a restart. */
   final Set<String> outdatedUnits = new TreeSet<>();
 
+  /** The units that run on a Java whose package was updated. */
+  final Set<String> onFormerJava = new TreeSet<>();
+
   /** How often restart has started a service. */
   int starts;
 
@@ -290,7 +293,8 @@ final class SimulatedHost extends FakeSession {
     requireReadable(touchedBy(resource));
     boolean isSame;
     if (resource instanceof Service service) {
-      if (outdatedUnits.contains(service.unit())) {
+      if (outdatedUnits.contains(service.unit())
+          || (service.followsJava() && onFormerJava.contains(service.unit()))) {
         return Drift.of(Drift.RESTART, "old", "new");
       }
       return running.contains(service.unit()) ? Drift.NONE : Drift.of(Drift.RUNNING, "no", "yes");
@@ -389,6 +393,7 @@ final class SimulatedHost extends FakeSession {
 
   private void start(Service service) {
     String unit = service.unit();
+    onFormerJava.remove(unit);
     boolean lacksData =
         record.entries().stream()
             .anyMatch(

@@ -227,6 +227,15 @@ class TakeoverChecksTest {
   }
 
   @Test
+  void aLogDirectoryBesideTheVersionsIsNoOtherInstallation() {
+    cluster.set("/components/kafka/logging", "{directory: /opt/kafka/logs}");
+    cluster.facts("node1").directory("/opt/kafka", 0, "root", "logs", "3.9.1");
+    assertThat(cluster.resources("kafka", "node1"))
+        .map(Resource::id)
+        .contains("link /opt/kafka/current");
+  }
+
+  @Test
   void nothingWithAFormerNameChangesBeforeTheMembersTurn() {
     cluster
         .facts("node1")

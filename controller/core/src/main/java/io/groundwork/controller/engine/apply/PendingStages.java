@@ -163,7 +163,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
 
   /** Does the same with the phases of everything that the run may change. */
   public ClusterPlan planWithPreview() {
-    return planWithPreview(PhaseList.of(context, planContext));
+    return planWithPreview(PhaseList.of(context, planContext).followingJava(planContext));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.shared.service.LogSettings;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
@@ -15,6 +16,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +33,7 @@ record DiagnosisRequests(RunContext context, PhaseList phaseList) {
             .filter(r -> r instanceof Service service && service.unit().equals(suspect.unit()))
             .flatMap(resource -> ((Service) resource).inputs().stream())
             .toList();
-    return DiagnosisRequest.ofUnit(suspect.unit(), suspect.port(), directories(suspect))
+    return DiagnosisRequest.ofUnit(suspect.unit(), suspect.port(), paths(suspect))
         .with(withoutCopies(suspect.host(), files));
   }
 
@@ -47,7 +49,7 @@ record DiagnosisRequests(RunContext context, PhaseList phaseList) {
         .flatMap(gate -> gate.suspects().stream())
         .filter(s -> s.host().equals(hostPhase.host()) && s.unit().equals(service.unit()))
         .findFirst()
-        .map(s -> DiagnosisRequest.ofUnit(s.unit(), s.port(), directories(s)))
+        .map(s -> DiagnosisRequest.ofUnit(s.unit(), s.port(), paths(s)))
         .orElseGet(() -> DiagnosisRequest.ofUnit(service.unit(), 0, List.of()))
         .with(withoutCopies(hostPhase.host(), service.inputs()));
   }
@@ -61,6 +63,16 @@ record DiagnosisRequests(RunContext context, PhaseList phaseList) {
             .map(Resource::startupFile)
             .toList();
     return files.stream().filter(file -> !copies.contains(file)).toList();
+  }
+
+  /** Adds the log directory that the inventory sets. */
+  private List<String> paths(Gate.Suspect suspect) {
+    Stream<String> logs =
+        Stream.ofNullable(context.runInputs().inventory().hosts().get(suspect.host()))
+            .flatMap(host -> LogSettings.on(host).entrySet().stream())
+            .filter(each -> suspect.unit().equals(each.getKey() + ".service"))
+            .flatMap(each -> Stream.ofNullable(each.getValue().directory()));
+    return Stream.concat(directories(suspect).stream(), logs).toList();
   }
 
   /** Returns all data directories of a service; its gates name only the first. */

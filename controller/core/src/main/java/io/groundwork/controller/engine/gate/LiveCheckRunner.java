@@ -49,7 +49,7 @@ public final class LiveCheckRunner {
       }
     }
     findings.all().forEach(this::report);
-    return new PhaseList(phases);
+    return new PhaseList(phases).followingJava(planContext);
   }
 
   /** Reports the values that override the inventory, also after the plan has been applied. */

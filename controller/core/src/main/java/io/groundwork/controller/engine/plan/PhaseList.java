@@ -114,6 +114,23 @@ public record PhaseList(List<Phase> phases) {
     return new PhaseList(all);
   }
 
+  /** Lets services restart after an update of Java's package. In a repair, that waits. */
+  public PhaseList followingJava(PlanContext hosts) {
+    return hosts.isRepair()
+        ? this
+        : new PhaseList(phases.stream().map(PhaseList::followJava).toList());
+  }
+
+  private static Phase followJava(Phase phase) {
+    Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
+    work.replaceAll(
+        (host, resources) ->
+            resources.stream()
+                .map(each -> each instanceof Service service ? service.followingJava() : each)
+                .toList());
+    return phase.with(work);
+  }
+
   /** Leaves out the components that have a gate before every start. */
   public PhaseList withoutGuardedComponents() {
     List<String> guarded =

@@ -67,10 +67,7 @@ public final class ChangedFiles {
     if (item.resource() instanceof Service service) {
       // A changed file is reported by itself, so the service is not reported again.
       boolean told = all.stream().anyMatch(i -> i.hasDrift() && service.reads(i.resource()));
-      // An update of the system is no edit, and is the usual reason for a restart or a reboot.
-      boolean isUpdate = item.drift().differences().contains(Service.JAVA_UPDATED);
-      return item.observation().error() != null
-          || (item.drift().needsRestart() && !told && !isUpdate);
+      return item.observation().error() != null || (item.drift().needsRestart() && !told);
     }
     Phase phase = item.hostPhase().phase();
     boolean read =

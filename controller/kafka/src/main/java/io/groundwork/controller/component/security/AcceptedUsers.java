@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.UserSettings.Login;
 import io.groundwork.inventory.value.Version;
@@ -93,18 +94,22 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
   }
 
   /** Returns why a broker must trust the cluster's authority after all; null if it need not. */
-  @Nullable String obstacle(Version java) {
+  @Nullable String obstacle(HostJdk java) {
     int names = renewals.keySet().stream().mapToInt(u -> u.length() + BYTES_AROUND_NAME).sum();
     if (names * (2 * YEARS + 1) * roots.size() > NAME_BYTES) {
       return "the names of " + renewals.size() + " mTLS users do not fit a TLS handshake";
     }
     return renewals.isEmpty() || checksAuthorities(java)
         ? null
-        : "Java " + java + " may accept what a user signs with its own key";
+        : "Java " + java.version() + " may accept what a user signs with its own key";
   }
 
   /** Checks whether Java refuses signatures of a trusted certificate that is no authority. */
-  private static boolean checksAuthorities(Version java) {
+  private static boolean checksAuthorities(HostJdk jdk) {
+    if (jdk.archive() == null && List.of(8, 11).contains(jdk.feature())) {
+      return true; // JavaLink refuses a package with an earlier update.
+    }
+    Version java = jdk.version();
     return switch (java.number(0)) {
       case 1 -> Version.parse(java.toString().replace('_', '.')).atLeast("1.8.0.241");
       case 11 -> java.atLeast("11.0.6");

@@ -93,6 +93,6 @@ record KafkaTrust(PlanContext planContext, Authorities authorities, KeyStage sta
   /** Returns why a broker cannot refuse retired keys; null if it can. */
   @Nullable String obstacle(Host broker) {
     HostJdk jdk = JavaVersionCheck.jdkOrNull(planContext, broker);
-    return jdk == null ? null : users().obstacle(jdk.version());
+    return jdk == null ? null : users().obstacle(jdk);
   }
 }

@@ -133,7 +133,7 @@ final class ZooKeeperPhases {
             jdk.home(),
             "",
             TMP,
-            MemberData.directories(member.host()),
+            logFile(member).mountedWith(MemberData.directories(member.host())),
             65536,
             arguments(member, log),
             inputs,

@@ -221,7 +221,7 @@ class BaselineComponentTest {
     assertThat(resources("node1"))
         .containsExactly(
             "Packages: Packages[owner=baseline, wanted=[chrony]]",
-            "Time: Service[unit=chronyd.service, inputs=[], record=, marker=]",
+            "Time: Service[unit=chronyd.service, inputs=[], record=, marker=, followsJava=false]",
             "Time: gate clocks in step");
   }
 

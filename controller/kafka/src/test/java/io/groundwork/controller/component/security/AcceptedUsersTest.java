@@ -114,6 +114,15 @@ class AcceptedUsersTest {
     assertThat(broker().trusted().contains(certificate)).isEqualTo(warnings == 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"openjdk-8-jre", "java-1.8.0-openjdk", "openjdk-11-jre", "openjdk-17-jre"})
+  void theMoveToAPackageKeepsTheList(String name) {
+    var before = broker().trusted();
+    cluster.hosts().set("/components/jdk", "{package: " + name + "}");
+    assertThat(warnings()).isEmpty();
+    assertThat(broker().trusted()).isEqualTo(before);
+  }
+
   private List<String> warnings() {
     return cluster.hosts().preflight("security").stream()
         .filter(finding -> finding.check().equals("accepted-keys"))

@@ -80,8 +80,9 @@ public final class JavaUnitBuilder {
     return this;
   }
 
-  /** Adds what the log needs in this feature release of Java. Follows arguments and preparation. */
+  /** Adds what the log needs in this release of Java. Follows data, arguments and preparation. */
   public JavaUnitBuilder logging(LogFile log, int java) {
+    this.data = log.mountedWith(data);
     this.arguments = Stream.concat(log.gcOptions(java).stream(), arguments.stream()).toList();
     this.preparation = Stream.concat(preparation.stream(), log.unitLines().stream()).toList();
     return this;

@@ -56,6 +56,7 @@ public record LogFile(
     List<FactRequest<?>> requests = PathState.of(configurations(service));
     configurations(service).forEach(path -> requests.add(startedCopy(service, path)));
     if (LogSettings.of(host, service).directory() != null) {
+      requests.addAll(PathState.of(List.of(pathOf(host, service))));
       requests.addAll(UnitSandbox.requests(service + ".service", List.of(pathOf(host, service))));
     }
     return requests;
@@ -95,6 +96,12 @@ public record LogFile(
     return directory + NAME;
   }
 
+  /** Returns the size for a configuration. One that is set must not pass for a default later. */
+  public String sizeText() {
+    boolean isLikeDefault = megabytes == USUAL_MEGABYTES || megabytes == SMALL_MEGABYTES;
+    return settings.size() != null && isLikeDefault ? (megabytes << 10) + "KB" : megabytes + "MB";
+  }
+
   /** Returns the names of the loggers that have a level, without the root. */
   public List<String> loggers() {
     return levels.keySet().stream().filter(logger -> !logger.equals(ROOT)).toList();
@@ -114,6 +121,11 @@ public record LogFile(
   /** Returns the unit's line that names another directory to the data guard and the diagnosis. */
   public List<String> unitLines() {
     return settings.directory() == null ? List.of() : List.of(ServerLog.UNIT_LINE + path());
+  }
+
+  /** Returns the directories whose disks the unit waits for. */
+  public List<String> mountedWith(List<String> data) {
+    return Stream.concat(data.stream(), Stream.ofNullable(settings.directory())).toList();
   }
 
   /** Returns the paths that the sandbox must leave writable. */

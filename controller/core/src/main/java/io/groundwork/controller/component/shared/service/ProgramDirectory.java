@@ -46,7 +46,7 @@ public final class ProgramDirectory {
         || there.uid() != 0
         || (!there.entries().contains("current")
             && !there.entries().stream()
-                .allMatch(name -> name.matches("([.0-9]|" + JavaLink.PREFIX + ").*")))
+                .allMatch(name -> name.matches("logs?|([.0-9]|" + JavaLink.PREFIX + ").*")))
         || facts.former().stream()
             .flatMap(member -> Stream.ofNullable(member.process()))
             .flatMap(ProgramDirectory::programs)

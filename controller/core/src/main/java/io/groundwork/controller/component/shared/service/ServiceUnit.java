@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param marker environment value that identifies everything the process was started from
  * @param tmp the directory for Java's temporary files, on a file system that allows executables;
  *     empty for other programs
- * @param data the data directories; the service does not start unless their disks are mounted
+ * @param data directories of data and logs; the service starts only with their disks mounted
  * @param files limit of open files
  * @param arguments the arguments of java, or the complete command of another program
  * @param inputs the files that the process reads at its start, besides the unit file

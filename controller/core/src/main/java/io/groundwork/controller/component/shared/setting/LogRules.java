@@ -77,4 +77,25 @@ public final class LogRules {
               .formatted(service, path, service));
     }
   }
+
+  /**
+   * Refuses a log file that the service cannot write. A take-over changes its owner, and the user
+   * of a reinstalled host gets the uid of its data.
+   */
+  public static void checkOwner(
+      HostCheck check, Facts facts, Host host, String service, List<String> data) {
+    String path = LogFile.pathOf(host, service);
+    FileFact log = facts.file(path);
+    if (log != null
+        && !List.of(service, "kafka").contains(log.owner())
+        && facts.pendingTakeover(service + ".service") == null
+        && data.stream()
+            .map(facts::file)
+            .noneMatch(each -> each != null && each.uid() != 0 && each.uid() == log.uid())) {
+      check.error(
+          path + " belongs to another user",
+          service + " could not write its log",
+          "Move the logs out of that directory, or set another " + service + ".logging.directory.");
+    }
+  }
 }

@@ -125,8 +125,8 @@ public final class ControllerPhases {
     ArchiveFile archive = planContext.archive(kafka.archive());
     KafkaLogging logging = new KafkaLogging(process, host, planContext.facts(host));
     // Static voters may have features with which they answer no admin client.
-    var levels =
-        controllers.isStatic() ? null : logging.levelChange(controllers.servers(), controller.id());
+    boolean mayBeMute = controllers.isStatic() && kafka.features() == null;
+    var levels = mayBeMute ? null : logging.levelChange(controllers.servers(), controller.id());
     return new TarballService(NAME, kafka.version(), archive, unit(controller, process, archive))
         .sharingProgram(Broker.NAME)
         .data(
