@@ -59,6 +59,7 @@ import io.groundwork.controller.component.kafka.topics.FullDisks;
 import io.groundwork.controller.component.kafka.topics.RetentionRelief;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
+import io.groundwork.controller.component.security.PlainPasswords;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -207,6 +208,7 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   @Override
   public List<Phase> installedPhases(PlanContext planContext) {
     List<Phase> phases = new ArrayList<>(phases(planContext));
+    phases.replaceAll(new PlainPasswords(planContext)::deletedByReset);
     ControllerOnly recovery = new ControllerOnly(planContext);
     if (!phases.isEmpty() && !recovery.present().isEmpty()) {
       phases.add(0, recovery.begin(recovery.present()));

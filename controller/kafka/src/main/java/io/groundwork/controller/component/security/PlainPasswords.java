@@ -5,6 +5,7 @@ import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PropertiesFormat;
 import io.groundwork.controller.component.RecordKeeper.Planned;
@@ -14,6 +15,8 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +36,8 @@ public record PlainPasswords(PlanContext planContext) {
   /** The line that tells versions of the file apart, without a password leaving the host. */
   static final FileLines FINGERPRINT = new FileLines(PATH, "fingerprint=");
 
+  private static final String STARTED_COPY =
+      ServiceStartRecord.copyPath(EncryptedServices.BROKER + ".service", PATH);
   private static final String CHECK = "plain-passwords";
 
   /** Checks whether a broker offers PLAIN in this stage. */
@@ -60,10 +65,24 @@ public record PlainPasswords(PlanContext planContext) {
       String text = "# Written by Groundwork.\n" + fingerprintLine(jaas) + "\n" + jaas + "\n";
       return List.of(new File(PATH, text, "root", EncryptedServices.BROKER, "0640", true));
     }
-    String copy = ServiceStartRecord.copyPath(EncryptedServices.BROKER + ".service", PATH);
     return installed(host).isEmpty()
         ? List.of()
-        : List.of(new BinaryFile.Reverted(copy), new BinaryFile.Reverted(PATH));
+        : List.of(new BinaryFile.Reverted(STARTED_COPY), new BinaryFile.Reverted(PATH));
+  }
+
+  /** Lets a reset delete the passwords. It would keep a text that differs, and its started copy. */
+  public Phase deletedByReset(Phase phase) {
+    Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
+    for (Host host : planContext.hostsWith(EncryptedServices.BROKER)) {
+      if (phase.waitsForRestart() && work.containsKey(host.name()) && installed(host).isPresent()) {
+        List<Resource> files = new ArrayList<>(work.get(host.name()));
+        files.removeIf(each -> each.startupFile().equals(PATH));
+        files.add(new BinaryFile(PATH, "", EncryptedServices.BROKER, "0640"));
+        files.add(new BinaryFile(STARTED_COPY, "", "root", "0640"));
+        work.put(host.name(), files);
+      }
+    }
+    return phase.with(work);
   }
 
   /** Only a run that also sets the passwords of SCRAM may bring others for PLAIN. */

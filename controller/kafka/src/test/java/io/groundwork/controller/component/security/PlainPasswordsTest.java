@@ -3,8 +3,10 @@ package io.groundwork.controller.component.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.RevertContext;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
@@ -20,6 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlainPasswordsTest {
   private static final String SECURITY = "/components/security/";
@@ -64,6 +68,31 @@ class PlainPasswordsTest {
         .filteredOn(id -> id.endsWith(PlainPasswords.PATH))
         .hasSize(2)
         .allMatch(id -> id.startsWith("no "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"users/new, {}", "mechanisms, [SCRAM-SHA-512]"})
+  void aResetKeepsNoCopyWhateverTheInventorySaysByThen(String setting, String value) {
+    installPasswords();
+    cluster.set(SECURITY + setting, value);
+
+    assertThat(PlanContextBuilder.component("kafka").installedPhases(cluster.planContext()))
+        .flatMap(phase -> phase.resourcesByHost().getOrDefault("node1", List.of()))
+        .flatMap(each -> each.revert(new RevertContext(List.of(), List.of(), false)))
+        .filteredOn(each -> each.id().endsWith(PlainPasswords.PATH))
+        .containsExactly(
+            new BinaryFile.Reverted(PlainPasswords.PATH),
+            new BinaryFile.Reverted(
+                "/var/lib/groundwork/started/kafka.service" + PlainPasswords.PATH));
+  }
+
+  @Test
+  void withdrawingAclsNeedsNoRestart() {
+    cluster.set(SECURITY + "users/app", "{topics: {orders: [write]}}");
+    File before = passwords("node1");
+    cluster.set(SECURITY + "users/app", "{}");
+
+    assertThat(passwords("node1")).isEqualTo(before);
   }
 
   @Test
