@@ -9,6 +9,7 @@ import io.groundwork.agent.query.AccountReview;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ public abstract class GoldenCaseState {
     put("/var/lib/groundwork/before", PathStatus.Kind.DIRECTORY, List.of("0755", "0", "0"), "");
     facts.put("absent /etc/yum.repos.d", "");
     facts.put("absent " + UpgradeRecord.PATH, "");
+    facts.put("absent " + ProgramSettings.KUBELET_PATCH, "");
     facts.put("absent " + KubernetesCertificates.STARTED, "");
     for (String what :
         List.of(

@@ -6,12 +6,16 @@ import io.groundwork.agent.data.ExpiredSegments;
 import io.groundwork.agent.data.UnservedReplicaSearch;
 import io.groundwork.agent.mirror.MirrorRoute;
 import io.groundwork.agent.query.DamagedFiles;
+import io.groundwork.agent.query.KafkaQuery;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.query.RetentionLimit;
+import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.query.UnservedReplica;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
 import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.WantedTopic;
@@ -150,6 +154,17 @@ public class GoldenCasesTest {
     if (type == MirrorRoute.class) {
       return FakeMirrors.route("prod", "a1:9092", "", List.of(text));
     }
+    if (type == File.class) {
+      String[] parts = text.split(":", 2);
+      return File.ofRecord(parts[0], parts[1]);
+    }
+    if (component.getDeclaringRecord() == KafkaLogLevels.class && type == NodeQuery.class) {
+      return new KafkaQuery.SetLogLevels("h:9092", false, 1, Map.of("", text), 1000);
+    }
+    if (type == ProgramSettings.class) {
+      String[] parts = text.split(":", 2);
+      return new ProgramSettings(Map.of(parts[0], parts[1]), Map.of(), "", "");
+    }
     if (type == long.class) {
       return Long.parseLong(text);
     }
@@ -176,6 +191,9 @@ public class GoldenCasesTest {
             .map(each -> each.split(":", 2))
             .map(parts -> new DamagedFiles.Part(parts[0], parts[1], DamagedFiles.Content.REPLICA))
             .toList();
+      }
+      if (of.contains("SaslMechanism")) {
+        return items.stream().map(SaslMechanism::valueOf).toList();
       }
       if (of.contains("Quota")) {
         return items.stream().map(GoldenCasesTest::quota).toList();
