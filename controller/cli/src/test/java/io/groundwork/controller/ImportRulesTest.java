@@ -129,7 +129,7 @@ class ImportRulesTest {
     // They write the copies, delete them, or look only for their folder.
     "RecordStore.(started|STARTED)|ServiceUnit.record, ServiceUnit ServiceStartRecord BaselinePhases ContainerRuntimePlan Keepalived RuntimeAccess NfsVersions BootstrapScripts RetiringControllers",
     // They request the copies, read the keys and the stage of TLS, or ask again during a run.
-    "ServiceStartRecord.(path|copyPath|request), GatherFacts LogFile StartedProperties EncryptedServices HostIdentity StartedKeys ZooKeeperListeners HandBackValues ListenersTrusted PlainPasswords",
+    "ServiceStartRecord.(path|copyPath|request), GatherFacts StartedProperties EncryptedServices HostIdentity StartedKeys ZooKeeperListeners HandBackValues ListenersTrusted PlainPasswords",
     "Kubernetes(Member|Certificates).STARTED|UpgradeRecord.(PATH|parse), ClusterUpgrade",
     "(CredentialRecord|RetiredKeys).(PATH|REQUEST), SecurityComponent CredentialChange",
     // They write or delete the records, or name their paths in messages.

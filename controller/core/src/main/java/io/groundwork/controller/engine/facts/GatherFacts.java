@@ -179,6 +179,8 @@ public final class GatherFacts {
             .forEach(target -> requests.addAll(TakeoverChecks.requests(target)));
         if (LogSettings.on(host).containsKey(name)) {
           requests.addAll(LogFile.requests(host, name));
+          LogFile.configurations(name)
+              .forEach(file -> requests.add(ServiceStartRecord.request(name + ".service", file)));
         }
       }
     }

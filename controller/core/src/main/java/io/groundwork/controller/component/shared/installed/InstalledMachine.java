@@ -135,6 +135,11 @@ public record InstalledMachine(Facts facts) {
     return new StartedProperties(!texts.isEmpty(), Collections.unmodifiableMap(values));
   }
 
+  /** Returns a requested file as it was when Groundwork's own unit last started. */
+  public Optional<String> startedText(String unit, String file) {
+    return facts.answer(ServiceStartRecord.request(unit, file)).optionalText();
+  }
+
   /** Returns requested lines of a file as they were when Groundwork's own unit last started. */
   public Optional<String> startedLines(String unit, FileLines lines) {
     return facts.text(

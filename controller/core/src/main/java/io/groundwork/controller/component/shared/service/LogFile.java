@@ -3,7 +3,6 @@ package io.groundwork.controller.component.shared.service;
 import io.groundwork.agent.data.ServerLog;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
-import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
@@ -54,7 +53,6 @@ public record LogFile(
   /** Returns the facts that a service's logging depends on. */
   public static List<FactRequest<?>> requests(Host host, String service) {
     List<FactRequest<?>> requests = PathState.of(configurations(service));
-    configurations(service).forEach(path -> requests.add(startedCopy(service, path)));
     if (LogSettings.of(host, service).directory() != null) {
       requests.addAll(PathState.of(List.of(pathOf(host, service))));
       requests.addAll(UnitSandbox.requests(service + ".service", List.of(pathOf(host, service))));
@@ -62,12 +60,8 @@ public record LogFile(
     return requests;
   }
 
-  /** Returns the request for the configuration that is in force. */
-  public static WholeFile startedCopy(String service, String configuration) {
-    return new WholeFile(ServiceStartRecord.copyPath(service + ".service", configuration));
-  }
-
-  private static List<String> configurations(String service) {
+  /** Returns the logging configurations that a service may have. */
+  public static List<String> configurations(String service) {
     return CONFIGURATIONS.stream().map(name -> "/etc/" + service + "/" + name).toList();
   }
 

@@ -21,6 +21,10 @@ public record ServiceStartRecord(String unitFile) {
     return new WholeFile(path(unit));
   }
 
+  public static WholeFile request(String unit, String file) {
+    return new WholeFile(copyPath(unit, file));
+  }
+
   /** Returns the path of the copy that was made of a file at the service's last start. */
   public static String copyPath(String unit, String file) {
     return ServiceUnit.record(unit) + file;

@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.inventory.Host;
 import java.util.LinkedHashMap;
@@ -56,8 +57,8 @@ public record KafkaLogging(KafkaProcess process, Host host, Facts facts) {
   public @Nullable KafkaLogLevels levelChange(
       Function<Map<String, String>, NodeQuery<Answer.Text>> query) {
     File file = file(Broker.NAME);
-    String started =
-        facts.answer(LogFile.startedCopy(process.service(), file.path())).optionalText().orElse("");
+    String unit = process.service() + ".service";
+    String started = new InstalledMachine(facts).startedText(unit, file.path()).orElse("");
     Map<String, String> former = levels(started, "");
     Map<String, String> wanted = levels(file.content(), "");
     if (former.equals(wanted) || !started.equals(text(levels(started, LogFile.ROOT)))) {
@@ -73,7 +74,7 @@ public record KafkaLogging(KafkaProcess process, Host host, Facts facts) {
     all.replaceAll((name, level) -> Objects.requireNonNull(KafkaLogLevels.inherited(wanted, name)));
     return all.containsValue("OFF")
         ? null
-        : new KafkaLogLevels(process.service() + ".service", file, query.apply(all));
+        : new KafkaLogLevels(unit, file, query.apply(all));
   }
 
   private static Map<String, String> levels(String text, String root) {
