@@ -42,7 +42,12 @@ networking:
   podSubnet: ${YamlText.quotedIfNeeded(config.settings().podNetwork().text())}
   serviceSubnet: ${YamlText.quotedIfNeeded(config.settings().serviceNetwork().text())}
 @for(ControlPlaneServer server : ControlPlaneServer.all(config.settings()))
+@if(server.hasSettings())
 ${config.section(server)}
+@elseif(server.section().equals("controllerManager"))
+controllerManager:
+${"  "}extraArgs: ${config.arguments(server)}
+@endif
 @if(!server.given().names().isEmpty())
 ${"  "}certSANs: ${server.given().names().stream().map(YamlText::quoted).toList().toString()}
 @endif
@@ -59,6 +64,9 @@ imageGCHighThresholdPercent: 100
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
+@if(config.node().isContainer())
+# In a container, the limits of the kernel cannot be changed.
+@endif
 ${config.proxy()}
 @endif
 @endif

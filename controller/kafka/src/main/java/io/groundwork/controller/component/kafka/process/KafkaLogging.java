@@ -72,9 +72,7 @@ public record KafkaLogging(KafkaProcess process, Host host, Facts facts) {
             .toList();
     all.keySet().removeIf(name -> edited.stream().noneMatch(name::startsWith));
     all.replaceAll((name, level) -> Objects.requireNonNull(KafkaLogLevels.inherited(wanted, name)));
-    return all.containsValue("OFF")
-        ? null
-        : new KafkaLogLevels(unit, file, query.apply(all));
+    return all.containsValue("OFF") ? null : new KafkaLogLevels(unit, file, query.apply(all));
   }
 
   private static Map<String, String> levels(String text, String root) {

@@ -28,6 +28,10 @@ public record ControlPlaneServer(String setting, String section, ServerSettings 
         new ControlPlaneServer("scheduler", "scheduler", of.scheduler()));
   }
 
+  public boolean hasSettings() {
+    return !given.arguments().isEmpty() || !given.files().isEmpty() || !given.names().isEmpty();
+  }
+
   String program() {
     return "kube-" + setting.replace("api_", "api").replace('_', '-');
   }

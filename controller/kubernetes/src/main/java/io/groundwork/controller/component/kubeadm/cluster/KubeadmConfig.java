@@ -164,12 +164,17 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
 
   /** Returns a server's part of the ClusterConfiguration, without the names of its certificate. */
   public String section(ControlPlaneServer server) {
+    return "%s:\n  extraArgs: %s\n  extraVolumes: %s"
+        .formatted(server.section(), arguments(server), server.volumes());
+  }
+
+  /** Returns a server's arguments as YAML. */
+  public String arguments(ControlPlaneServer server) {
     Map<String, String> arguments = server.arguments();
     if (server.section().equals("controllerManager")) {
       controllerArguments().forEach(arguments::putIfAbsent);
     }
-    return "%s:\n  extraArgs: %s\n  extraVolumes: %s"
-        .formatted(server.section(), yaml(arguments), server.volumes());
+    return yaml(arguments);
   }
 
   /** Returns the fields for kube-proxy, which cannot change the kernel's limits in a container. */
