@@ -37,7 +37,7 @@ final class Apt implements PackageTool {
 
   @Override
   public void install(Node node, List<Wanted> packages, PackageRecord record) throws IOException {
-    Selection selection = select(node, packages, () -> update(node));
+    Selection selection = select(node, node, packages, () -> update(node));
     if (selection.offer().obstacle() != null) {
       throw new IOException(selection.offer().obstacle());
     }
@@ -60,7 +60,7 @@ final class Apt implements PackageTool {
   @Override
   public PackageOffer simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
       throws IOException {
-    Selection selection = select(commands, packages, () -> updateLists(commands));
+    Selection selection = select(node, commands, packages, () -> updateLists(commands));
     if (selection.offer().obstacle() == null) {
       List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
       argv.addAll(selection.arguments());
@@ -92,7 +92,8 @@ final class Apt implements PackageTool {
     return AptGet.run(commands, AptGet.REFRESH, List.of("update")).output();
   }
 
-  private static Selection select(CommandRunner node, List<Wanted> packages, ListUpdate lists)
+  private static Selection select(
+      NodeView view, CommandRunner node, List<Wanted> packages, ListUpdate lists)
       throws IOException {
     Map<Wanted, String> candidates = candidates(node, packages);
     String update = "";
@@ -106,7 +107,8 @@ final class Apt implements PackageTool {
       argv.add(1, "--allow-downgrades");
     }
     candidates.forEach((w, v) -> argv.add(w.version().isEmpty() ? w.name() : w.name() + "=" + v));
-    return new Selection(argv, !update.isEmpty(), offer(node, packages, candidates, update));
+    return new Selection(
+        argv, !update.isEmpty(), offer(node, packages, candidates, AptKeys.failures(view, update)));
   }
 
   private static CommandResult runTransaction(
@@ -160,7 +162,7 @@ final class Apt implements PackageTool {
   }
 
   private static PackageOffer offer(
-      CommandRunner node, List<Wanted> packages, Map<Wanted, String> candidates, String update)
+      CommandRunner node, List<Wanted> packages, Map<Wanted, String> candidates, String failures)
       throws IOException {
     List<Wanted> unknown = packages.stream().filter(w -> !candidates.containsKey(w)).toList();
     if (unknown.isEmpty()) {
@@ -168,7 +170,7 @@ final class Apt implements PackageTool {
       candidates.forEach((wanted, version) -> versions.put(wanted.name(), version));
       return PackageOffer.of(versions);
     }
-    return PackageTool.unknown(unknown, known(node, unknown), AptGet.failures(update));
+    return PackageTool.unknown(unknown, known(node, unknown), failures);
   }
 
   @Override

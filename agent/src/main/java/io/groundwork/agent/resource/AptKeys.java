@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.node.Node;
+import io.groundwork.agent.node.NodeView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -48,6 +49,20 @@ final class AptKeys {
       }
     }
     return isRenewed;
+  }
+
+  /** Returns the failures of an update. The inventory's key does not help an operator's source. */
+  static String failures(NodeView node, String update) throws IOException {
+    for (String line : update.lines().filter(EXPIRED.asPredicate()).toList()) {
+      for (var entry : AptSources.entries(node).entrySet()) {
+        Matcher url = Pattern.compile("\\w+:/\\S*[^/\\s]").matcher(entry.getKey());
+        if (url.find() && line.contains(withoutSchemeAndLogin(url.group()))) {
+          String own = "; the signing key has expired: renew the key of your " + entry.getValue();
+          return AptGet.failures(update).replace(advice(update), own);
+        }
+      }
+    }
+    return AptGet.failures(update);
   }
 
   /** apt's messages omit the login of a URL, and shorten "file:///" to "file:/". */

@@ -89,9 +89,11 @@ public record DataDisk(
               : List.of("mkfs.ext4", "-q", "-F", "-U", uuid, device));
     }
     String source = "UUID=" + uuid;
+    // A kept disk may have another type than the inventory names.
+    String mountType = now.has("file system") ? type : "auto";
     String fstab =
         now.has("fstab")
-            ? FstabMounts.with(fstab(node), source, path, type, FstabMounts.OPTIONS)
+            ? FstabMounts.with(fstab(node), source, path, mountType, FstabMounts.OPTIONS)
             : fstab(node);
     new DiskMount(path, options).apply(node, now, source, fstab);
     if (now.has("mounted")) {

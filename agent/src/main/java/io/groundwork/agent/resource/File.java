@@ -57,6 +57,11 @@ public record File(
     return text.substring(0, Math.min(BEGINNING, text.length())).contains(MARK);
   }
 
+  /** Returns the text without the line that makes a file Groundwork's. */
+  public static String withoutMark(String text) {
+    return text.replaceFirst("#.*" + MARK + ".*\n", "");
+  }
+
   @Override
   public String id() {
     return "file " + path;
@@ -152,7 +157,19 @@ public record File(
     return seen != null
         && seen.size() > 0
         && !path.startsWith(RecordStore.FOLDER)
-        && !hasMark(node.textIfFile(path, BEGINNING));
+        && !hasMark(node.textIfFile(path, BEGINNING))
+        && !isReadByOwnService(node);
+  }
+
+  /** Recognizes a file that has lost its mark, by the copy from its service's last start. */
+  private boolean isReadByOwnService(NodeView node) throws IOException {
+    String started = RecordStore.STARTED;
+    for (String unit : node.isDirectory(started) ? node.list(started) : List.<String>of()) {
+      if (Systemctl.isGroundworks(node, unit) && node.isFile(RecordStore.started(unit) + path)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -19,7 +19,7 @@ public record FoundRecord(Map<String, Entry> entries) {
 
   /** The names are part of the format. */
   public enum State {
-    /** There is no entry: a reset takes it for Groundwork's. */
+    /** There is no entry: no install has touched it, or one of an earlier release. */
     UNKNOWN,
     /** The directory did not exist, or the unit was off. */
     OWN,
@@ -59,6 +59,11 @@ public record FoundRecord(Map<String, Entry> entries) {
 
   public State state(String name) {
     return entry(name).state();
+  }
+
+  /** After a release without this record, what exists may be that release's work. */
+  public boolean isInherited(boolean hasOtherRecords) {
+    return entries.isEmpty() ? hasOtherRecords : state(RecordStore.FOLDER) == State.KEPT;
   }
 
   Entry entry(String name) {

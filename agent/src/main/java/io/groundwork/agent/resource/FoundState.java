@@ -42,11 +42,9 @@ public record FoundState(List<String> directories, List<String> units, List<Stri
 
   private Map<String, State> unrecorded(NodeView node) throws IOException {
     FoundRecord record = FoundRecord.read(node);
-    // After a release without this record, what exists may be that release's work.
     boolean isInherited =
-        record.entries().isEmpty()
-            ? node.isFile(RecordKind.CLUSTER.path()) || node.isDirectory(RecordStore.STARTED)
-            : record.state(RecordStore.FOLDER) == State.KEPT;
+        record.isInherited(
+            node.isFile(RecordKind.CLUSTER.path()) || node.isDirectory(RecordStore.STARTED));
     Map<String, State> states = new TreeMap<>();
     states.put(RecordStore.FOLDER, isInherited ? State.KEPT : State.OWN);
     for (String path : directories) {

@@ -108,15 +108,32 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
       release(node, path, FstabMounts.without(DataDisk.fstab(node), path));
     }
     for (Entry entry : entries) {
-      String path = entry.path();
-      if (drift.has(path)) {
-        String fstab = DataDisk.fstab(node);
-        String others = FstabMounts.without(fstab, path);
-        String source = entry.fstabSource(fstab);
-        release(node, path, FstabMounts.with(others, source, path, "nfs", entry.fstabOptions()));
+      if (drift.has(entry.path())) {
+        writeLine(node, entry);
       }
-      if (mountedOn(node, path) == null) {
-        mount(node, entry);
+      mount(node, entry.from(), entry.path());
+    }
+  }
+
+  /** A mount made by hand stays as it is. One that worked returns if its new line does not. */
+  private static void writeLine(Node node, Entry entry) throws IOException {
+    String path = entry.path();
+    String former = DataDisk.fstab(node);
+    String others = FstabMounts.without(former, path);
+    String fstab =
+        FstabMounts.with(others, entry.fstabSource(former), path, "nfs", entry.fstabOptions());
+    if (mountedOn(node, path) == null) {
+      release(node, path, fstab);
+    } else if (others.equals(former)) {
+      DataDisk.writeFstab(node, fstab);
+    } else {
+      release(node, path, fstab);
+      try {
+        mount(node, entry.from(), path);
+      } catch (IOException e) {
+        release(node, path, former);
+        mount(node, e.getMessage() + "; the former line is back, but it", path);
+        throw new IOException(e.getMessage() + "; the former mount is back", e);
       }
     }
   }
@@ -137,8 +154,10 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
     Systemctl.stopAlone(node, path);
   }
 
-  private static void mount(Node node, Entry entry) throws IOException {
-    String path = entry.path();
+  private static void mount(Node node, String subject, String path) throws IOException {
+    if (mountedOn(node, path) != null) {
+      return;
+    }
     DataDisk.requireEmpty(node, path);
     DataDisk.makeMountPoint(node, path);
     setImmutable(node, "+i", path);
@@ -147,7 +166,7 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
     if (mountedOn(node, path) == null) {
       throw new IOException(
           "%s cannot be mounted on %s (%s); check the options, and that the server runs and exports the path to this host"
-              .formatted(entry.from(), path, result.output().strip()));
+              .formatted(subject, path, result.output().strip()));
     }
   }
 

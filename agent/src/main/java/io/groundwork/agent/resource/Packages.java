@@ -88,14 +88,15 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
   @Override
   public Drift observe(NodeView node) throws IOException {
     PackageState state = state(node);
+    List<Wanted> blocked = heldInAnother(state, wanted);
+    if (!blocked.isEmpty()) {
+      throw new IOException(refusal(state, blocked));
+    }
     Drift.Collector drift = new Drift.Collector();
     for (Wanted one : wanted) {
       String seen = seen(state, one);
       boolean right = isInstalled(state, one);
       boolean held = state.held().contains(one.name());
-      if (!right && held && !seen.isEmpty()) {
-        throw new IOException(heldInAnother(state.manager(), one, seen));
-      }
       if (!right || (one.held() && !held)) {
         drift.compare(
             "package " + one.name(),
@@ -152,16 +153,19 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
     return String.join(" and ", versions);
   }
 
-  static String heldInAnother(String manager, Wanted wanted, String seen) {
-    return "package "
-        + wanted.name()
-        + " is held at version "
-        + seen
-        + ", but version "
-        + wanted.version()
-        + " is required; Groundwork never overrides a hold: "
-        + PackageTool.of(manager).manualReleaseHint(wanted.name())
-        + ", or set the installed version in the inventory";
+  static List<Wanted> heldInAnother(PackageState state, List<Wanted> wanted) {
+    return wanted.stream()
+        .filter(one -> state.held().contains(one.name()))
+        .filter(one -> !isInstalled(state, one) && !seen(state, one).isEmpty())
+        .toList();
+  }
+
+  static String refusal(PackageState state, List<Wanted> held) {
+    Wanted first = held.get(0);
+    String names = String.join(" ", held.stream().map(Wanted::name).toList());
+    String hint = PackageTool.of(state.manager()).manualReleaseHint(names);
+    return "package %s is held at version %s, but version %s is required; Groundwork never overrides a hold: %s, or set the installed version in the inventory"
+        .formatted(first.name(), seen(state, first), first.version(), hint);
   }
 
   /**

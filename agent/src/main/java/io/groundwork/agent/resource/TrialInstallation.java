@@ -72,14 +72,10 @@ public final class TrialInstallation {
       if (state.manager().isEmpty()) {
         return PackageOffer.refused("this system has neither apt, dnf nor yum");
       }
-      for (Wanted each : missing) {
-        String seen = versions.get(each.name());
-        // Only the upgrade of a node lifts holds.
-        if (seen != null
-            && state.held().contains(each.name())
-            && !view.isFile(KubernetesMember.KUBELET)) {
-          return PackageOffer.refused(Packages.heldInAnother(state.manager(), each, seen));
-        }
+      List<Wanted> held = Packages.heldInAnother(state, missing);
+      // Only the upgrade of a node lifts holds.
+      if (!held.isEmpty() && !view.isFile(KubernetesMember.KUBELET)) {
+        return PackageOffer.refused(Packages.refusal(state, held));
       }
       Path work = Files.createTempDirectory(root.resolve("var/tmp"), "groundwork-packages");
       try {

@@ -120,4 +120,17 @@ class AptKeysTest {
     assertThatThrownBy(this::upgrade).hasMessageContaining(failingRepository);
     assertThat(machine.at(KEY)).hasContent(refused);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/etc/apt/sources.list", "/etc/apt/sources.list.d/kubernetes.list"})
+  void theOperatorsSourceWithAnExpiredKeyIsNamed(String file) throws IOException {
+    machine.put(file, "deb [signed-by=/own.gpg] " + URL + " /\n");
+    addRepository(URL);
+    assertThatThrownBy(this::upgrade)
+        .hasMessageContaining("renew the key of your " + file)
+        .hasMessageNotContaining("set the repository's key");
+
+    machine.put(KEY, "renewed");
+    upgrade();
+  }
 }

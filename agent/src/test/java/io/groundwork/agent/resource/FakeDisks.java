@@ -39,6 +39,9 @@ final class FakeDisks {
     if (argv.get(0).endsWith("mount") && refusal != null) {
       return new CommandResult(32, refusal);
     }
+    if (argv.contains("retry=0") && Files.readString(root.resolve("etc/fstab")).contains("typo")) {
+      return new CommandResult(32, "incorrect mount option");
+    }
     if (argv.get(0).equals("umount") || argv.contains("retry=0")) {
       Path table = root.resolve("proc/self/mounts");
       String path = argv.get(argv.size() - 1);

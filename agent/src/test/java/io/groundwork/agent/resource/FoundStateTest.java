@@ -169,4 +169,32 @@ class FoundStateTest {
         .hasMessageContaining("2");
     assertThatThrownBy(() -> FoundRecord.parse(sample + "x\n")).hasMessageContaining("damaged");
   }
+
+  @Test
+  void aDamagedFileOfAnOwnServiceIsNotTakenForTheOperators() throws IOException {
+    machine.put("/var/lib/groundwork/started/" + UNIT + OURS.path(), OURS.content());
+    machine.put(OURS.path(), "no mark");
+    apply(OURS, new File.Reverted(OURS.path(), OURS.content()));
+    assertThat(machine.at(OURS.path())).hasContent("no mark");
+
+    machine.put("/etc/systemd/system/" + UNIT, "# Written by Groundwork\n");
+    apply(OURS, new File.Reverted(OURS.path(), OURS.content()));
+    assertThat(machine.at(OURS.path())).doesNotExist();
+  }
+
+  @Test
+  void anEditedDaemonJsonStaysInForce() throws IOException {
+    String path = "/etc/docker/daemon.json";
+    machine.put(path + FileBackup.ENDING, "original");
+    machine.put(path, "edited");
+    apply(new File.Reverted(path, "written"));
+    assertThat(machine.at(path)).hasContent("edited");
+  }
+
+  @Test
+  void aKeptDiskIsMountedWithTheTypeThatItHas() {
+    machine.disks.uuid = "11-22";
+    apply(new DataDisk("/dev/vdb", "/data", "11-22", "ext4", null));
+    assertThat(machine.at("/etc/fstab")).content().contains("UUID=11-22\t/data\tauto\t");
+  }
 }

@@ -105,4 +105,21 @@ class NfsMountTableTest {
     assertThat(errorOf(table("nas:/a, b", "10.0.0.1:/a, b", "ro"))).isNull();
     assertThat(machine.at("/etc/fstab")).content().contains("10.0.0.1:/a,\\040b\t", "=nas:/a__b\t");
   }
+
+  @Test
+  void aWorkingMountReturnsIfItsEditCannotBeMounted() {
+    assertThat(errorOf(table("ro"))).isNull();
+    assertThat(errorOf(table("typo"))).contains("incorrect mount option", "former mount is back");
+    assertThat(machine.at("/etc/fstab")).hasContent(OWN + LINE);
+    assertThat(machine.at("/proc/self/mounts")).content().contains("/mnt/team");
+  }
+
+  @Test
+  void aBusyMountMadeByHandOnlyGetsItsLine() throws IOException {
+    machine.put("/proc/self/mounts", "nas:/team /mnt/team nfs4 ro 0 0\n");
+    machine.disks.refusal = "device is busy";
+    assertThat(errorOf(table("ro"))).isNull();
+    assertThat(machine.at("/etc/fstab")).hasContent(OWN + LINE);
+    assertThat(machine.commands).containsExactly("systemctl daemon-reload");
+  }
 }

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
 import io.groundwork.agent.query.KubernetesQuery.RemoveNode;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.command.remove.RemoveOperation;
 import io.groundwork.controller.command.reset.ResetOperation;
 import io.groundwork.controller.engine.RunScenario;
@@ -234,6 +235,7 @@ class KubernetesClusterTest {
         .contains("--delete-data lab");
 
     connect();
+    scenario.nodes.values().forEach(node -> node.facts.directory(RecordStore.STARTED));
     addDrift("cp1", "no Kubernetes node", "stopped containerd.service");
     addDrift("w1", "no Kubernetes node", "stopped containerd.service");
     scenario.run(new ResetOperation(true, "lab", true, UserConsent.GIVEN));

@@ -167,9 +167,7 @@ public interface Component {
     return null;
   }
 
-  /**
-   * Returns those of a host's resources that are never reverted, because the machine needs them.
-   */
+  /** Returns what a host needs after a reset. A file among them replaces the installed one. */
   default List<Resource> keptByReset(PlanContext planContext, Host host) {
     return List.of();
   }

@@ -58,6 +58,7 @@ class HandBackTest {
 
   private FakeSession host(String name) {
     FakeSession node = scenario.host(name, "keeper", "broker");
+    node.facts.directory(ServiceStartRecord.FOLDER);
     node.answers = query -> new FormerMembers(node.facts.build().former());
     return node;
   }

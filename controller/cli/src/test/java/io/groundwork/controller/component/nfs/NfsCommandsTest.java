@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.system.ActiveExports;
+import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.Phase;
@@ -133,6 +134,7 @@ class NfsCommandsTest {
 
   @Test
   void resetKeepsAServerThatHasTheOperatorsExports() {
+    cluster.facts("server").directory(RecordStore.STARTED);
     assertThat(resetWithData())
         .contains("stopped nfs-server.service")
         .anyMatch(id -> id.contains("packages"));

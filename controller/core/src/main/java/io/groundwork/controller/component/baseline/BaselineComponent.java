@@ -77,7 +77,7 @@ public final class BaselineComponent implements UsesLocalFiles {
     List<FactRequest<?>> requests =
         PathState.of(settings.sysctl().keySet().stream().map(Baseline::sysctlPath).toList());
     requests.add(new PathState(KernelRepair.SCRIPT_PATH));
-    if (!settings.timeServers().isEmpty()) {
+    if (settings.time() != BaselineSettings.Time.LEAVE) {
       requests.addAll(BaselinePhases.Chrony.requests());
     }
     if (settings.transparentHugepage() != BaselineSettings.HugePages.LEAVE) {
@@ -201,6 +201,12 @@ public final class BaselineComponent implements UsesLocalFiles {
   @Override
   public List<String> loggedUnits(PlanContext planContext, Host host) {
     return new BaselinePhases(planContext).loggedUnits(host);
+  }
+
+  @Override
+  public List<Resource> keptByReset(PlanContext planContext, Host host) {
+    BaselinePhases phases = new BaselinePhases(planContext);
+    return Baseline.runsChrony(host) ? phases.chrony(host).keptByReset() : List.of();
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -179,14 +180,15 @@ final class BaselinePhases {
   }
 
   private List<Resource> time(Host host) {
-    if (host.accept().contains(Baseline.NO_CLOCK)) {
-      return List.of();
-    }
+    return host.accept().contains(Baseline.NO_CLOCK) ? List.of() : chrony(host).resources();
+  }
+
+  Chrony chrony(Host host) {
     List<String> directives =
         Baseline.settings(host).timeServers().isEmpty()
             ? List.of()
             : new TimeServers(planContext.inventory(), host).directives(planContext);
-    return new Chrony(planContext.facts(host), directives).resources();
+    return new Chrony(planContext.facts(host), directives);
   }
 
   private List<Resource> selinux(Host host, boolean kept) {
@@ -266,7 +268,7 @@ final class BaselinePhases {
 
     List<Resource> resources() {
       List<Resource> all = new ArrayList<>();
-      if (directives.isEmpty()) {
+      if (directives.isEmpty() && !File.hasMark(present()) && original().isEmpty()) {
         all.add(new Service(unit, List.of(), "", ""));
         return all;
       }
@@ -274,7 +276,11 @@ final class BaselinePhases {
       String dropIn = dropIns + "/10-groundwork.conf";
       String record = RecordStore.started(unit);
       List<String> inputs = List.of(dropIn, conf);
-      all.add(file(conf, settings()));
+      if (!directives.isEmpty()) {
+        all.add(file(conf, settings()));
+      } else if (File.hasMark(present())) {
+        all.add(file(conf, original().orElse(present())));
+      }
       all.add(new Directory(dropIns, "root", "root", "0755", false));
       all.add(file(dropIn, dropInText(inputs, record)));
       all.add(new Directory(record, "root", "root", "0700", false));
@@ -282,14 +288,38 @@ final class BaselinePhases {
       return all;
     }
 
+    /** Returns an edited file as the operator's. */
+    List<Resource> keptByReset() {
+      boolean isWritten = !directives.isEmpty() && File.hasMark(present());
+      return isWritten && !compared(present()).equals(compared(settings()))
+          ? List.of(file(conf, File.withoutMark(present()).replace(KEPT, "")))
+          : List.of();
+    }
+
+    /** Omits comments, and the line that earlier releases did not write. */
+    private static List<String> compared(String text) {
+      return text.lines().filter(line -> !line.matches("|#.*|include " + CONF_D + ".*")).toList();
+    }
+
+    private String present() {
+      return facts.text(new PrivateFile(conf)).orElse("");
+    }
+
+    private Optional<String> original() {
+      return facts.text(new PrivateFile(conf + FileBackup.ENDING));
+    }
+
     /** Returns the directives, then the operator's file without its servers, or else defaults. */
     private String settings() {
       String own = MARK + String.join("\n", directives) + "\n";
-      String found = facts.text(new PrivateFile(conf)).orElse("");
+      String found = present();
       if (File.hasMark(found) && found.contains(KEPT)) {
-        found = facts.text(new PrivateFile(conf + FileBackup.ENDING)).orElse("");
+        found = original().orElse("");
       }
       if (!found.isBlank() && !File.hasMark(found)) {
+        if (own.contains("\nallow ")) {
+          found = found.replaceAll("(?im)^[ \t]*(port[ \t]|bindaddress[ \t]+(127\\.|::1))", "# $0");
+        }
         return own + KEPT + found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");
       }
       Facts.FileFact more = facts.file(CONF_D);

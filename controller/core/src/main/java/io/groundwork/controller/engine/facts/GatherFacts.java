@@ -161,6 +161,7 @@ public final class GatherFacts {
     List<FactRequest<?>> requests = new ArrayList<>(InstalledCluster.REQUESTS);
     requests.add(PassedGates.REQUEST);
     requests.add(FactRequest.FileLines.all(FoundRecord.PATH));
+    requests.add(new FactRequest.PathState(ServiceStartRecord.FOLDER));
     if (!IpAddresses.isLiteral(host.address())) {
       requests.add(LoopbackName.HOSTS_LINES);
     }

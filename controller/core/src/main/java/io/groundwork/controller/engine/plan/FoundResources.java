@@ -20,13 +20,19 @@ record FoundResources(List<Resource> installed) {
   }
 
   /** Returns the operator's services, which a reset does not stop. */
-  List<Resource> keptServices(FoundRecord found) {
+  List<Resource> keptServices(FoundRecord found, boolean isInherited) {
     return installed.stream()
-        .filter(each -> isService(each) && keepsRunning(each.unit(), found.state(each.unit())))
+        .filter(FoundResources::isService)
+        .filter(each -> keepsRunning(each.unit(), found.state(each.unit()), isInherited))
         .toList();
   }
 
-  private boolean keepsRunning(String unit, State found) {
+  private boolean keepsRunning(String unit, State found, boolean isInherited) {
+    if (found == State.UNKNOWN && !isInherited) {
+      // A unit that is configured by drop-ins, as containerd is, may also come from a package.
+      return !unitFiles().contains(unit)
+          || all(Directory.class).anyMatch(each -> each.path().endsWith("/" + unit + ".d"));
+    }
     return found == State.KEPT || (found.ran() && !unitFiles().contains(unit));
   }
 

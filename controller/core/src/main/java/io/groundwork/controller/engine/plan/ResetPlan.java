@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.FactAnswer;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.resource.DataDisk;
 import io.groundwork.agent.resource.Directory;
+import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.FoundRecord;
 import io.groundwork.agent.resource.NfsMountTable;
@@ -19,6 +20,8 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
 import io.groundwork.inventory.Host;
@@ -47,6 +50,7 @@ public final class ResetPlan {
   private Map<ClusterMember, List<Resource>> unplanned = Map.of();
   private final Map<String, List<Resource>> kept = new TreeMap<>();
   private final Map<String, FoundRecord> found = new TreeMap<>();
+  private final Set<String> hostsWithRecords = new TreeSet<>();
 
   ResetPlan(
       PhaseList install, PhaseList allPhases, boolean deletesData, List<AdoptedMember> adopted) {
@@ -73,7 +77,11 @@ public final class ResetPlan {
       List<AdoptedMember> adopted) {
     ResetPlan plan = new ResetPlan(install, allPhases, deletesData, adopted);
     for (Host host : planContext.reached()) {
-      FactAnswer record = planContext.facts(host).answer(FileLines.all(FoundRecord.PATH));
+      var facts = planContext.facts(host);
+      if (facts.exists(ServiceStartRecord.FOLDER) || new InstalledMachine(facts).isInstalled()) {
+        plan.hostsWithRecords.add(host.name());
+      }
+      FactAnswer record = facts.answer(FileLines.all(FoundRecord.PATH));
       try {
         plan.found.put(host.name(), FoundRecord.parse(record.optionalText().orElse("")));
       } catch (IOException e) {
@@ -123,7 +131,7 @@ public final class ResetPlan {
     resources.stream()
         .filter(each -> !reverted.contains(each))
         .forEach(each -> left.add(each.id()));
-    new FoundResources(reverted).keptServices(found(host)).forEach(each -> left.remove(each.id()));
+    keptServices(host, new FoundResources(reverted)).forEach(each -> left.remove(each.id()));
     return left;
   }
 
@@ -141,9 +149,7 @@ public final class ResetPlan {
         .forEach(
             (host, resources) -> {
               Set<String> needed = new TreeSet<>(neededByOthers(index, host));
-              ofComponent(phase, host)
-                  .keptServices(found(host))
-                  .forEach(each -> needed.add(each.id()));
+              keptServices(host, ofComponent(phase, host)).forEach(each -> needed.add(each.id()));
               List<Resource> own =
                   withoutKept(host, resources).stream()
                       .filter(r -> !needed.contains(r.id()))
@@ -166,6 +172,11 @@ public final class ResetPlan {
     }
   }
 
+  private List<Resource> keptServices(String host, FoundResources resources) {
+    boolean isInherited = found(host).isInherited(hostsWithRecords.contains(host));
+    return resources.keptServices(found(host), isInherited);
+  }
+
   private FoundRecord found(String host) {
     return found.getOrDefault(host, new FoundRecord(Map.of()));
   }
@@ -182,6 +193,10 @@ public final class ResetPlan {
 
   private List<Resource> reverse(Phase phase, String host, List<Resource> resources) {
     List<Resource> back = new ArrayList<>(revert(host).revert(resources));
+    for (Resource stays : kept.getOrDefault(host, List.of())) {
+      String path = stays.startupFile();
+      back.replaceAll(r -> r instanceof File.Reverted file && file.path().equals(path) ? stays : r);
+    }
     if (resources.stream()
         .anyMatch(each -> each instanceof Directory directory && directory.data())) {
       // First, because they are recognized by the other directories and by the records.

@@ -57,7 +57,7 @@ final class DeletedFiles {
       new HostCheck(findings, item.host(), "replaced-settings")
           .warning(
               "install removes from " + path + ": " + String.join("; ", lost),
-              "Groundwork writes this file; reset restores yours from " + path + FileBackup.ENDING,
+              "Groundwork writes this file; an original stays as " + path + FileBackup.ENDING,
               "Put what you need into the inventory, or into a drop-in.");
     }
   }

@@ -386,4 +386,29 @@ class BaselineComponentTest {
     assertThat(cluster.file(path, "baseline", "node1").content())
         .isEqualTo(written + "include /etc/chrony/conf.d/*.conf\n");
   }
+
+  @Test
+  void onlyATimeServerLosesTheLinesThatShutOutClients() {
+    String own = "port 0\nbindaddress 127.0.0.1\ncmdport 0\n";
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), own);
+    cluster.set("/components/baseline", "{time: chrony, time_servers: [node2]}");
+    assertThat(chronyConf()).endsWith("\n" + own);
+    cluster.set("/components/baseline/time_servers", "[node1]");
+    assertThat(chronyConf()).endsWith("# port 0\n# bindaddress 127.0.0.1\ncmdport 0\n");
+  }
+
+  @Test
+  void withoutTimeServersChronyRestartsWithItsOriginalFile() {
+    set("time: chrony");
+    cluster
+        .facts("node1")
+        .file(new PrivateFile("/etc/chrony.conf"), "# Written by Groundwork\nserver old\n")
+        .file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool own\n");
+    assertThat(chronyConf()).isEqualTo("pool own\n");
+
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), "pool edited\n");
+    assertThat(resources("node1"))
+        .doesNotContain("Time: file /etc/chrony.conf")
+        .anyMatch(each -> each.matches(".*chronyd.service, inputs=.*/etc/chrony.conf.*"));
+  }
 }

@@ -6,6 +6,7 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.KubernetesMember;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -36,6 +37,7 @@ import io.groundwork.controller.component.kubeadm.cluster.NodeRecovery;
 import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
 import io.groundwork.controller.component.kubeadm.cluster.NodeTaints;
 import io.groundwork.controller.component.kubeadm.cluster.VirtualAddress;
+import io.groundwork.controller.component.kubeadm.machine.ContainerdConfig;
 import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
@@ -214,6 +216,11 @@ public final class KubeadmComponent
   @Override
   public List<String> loggedUnits(PlanContext planContext, Host host) {
     return new KubeadmPhases(planContext, false).loggedUnits(KubeNode.of(planContext, host));
+  }
+
+  @Override
+  public List<Resource> keptByReset(PlanContext planContext, Host host) {
+    return new ContainerdConfig(KubeNode.of(planContext, host)).keptByReset();
   }
 
   @Override

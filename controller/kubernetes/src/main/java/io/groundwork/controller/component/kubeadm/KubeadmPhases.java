@@ -188,9 +188,9 @@ final class KubeadmPhases {
     List<Resource> all() {
       List<Resource> files = new ArrayList<>();
       for (String each : List.of("/etc/cni", "/etc/cni/net.d", "/opt/cni", "/opt/cni/bin")) {
-        files.add(new Directory(each, "root", "root", "0755", false));
+        files.add(new Directory(each, "root", "root", null, false));
       }
-      files.add(new Directory("/etc/kubernetes", "root", "root", "0755", false));
+      files.add(new Directory("/etc/kubernetes", "root", "root", null, false));
       if (kubeNode.fromArchives()) {
         TemplateModels.Kubelet model = new TemplateModels.Kubelet("/usr/local/bin/kubelet");
         files.add(new Directory(DROP_INS, "root", "root", "0755", false));

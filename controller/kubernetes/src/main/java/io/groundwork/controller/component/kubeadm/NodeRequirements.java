@@ -125,6 +125,7 @@ final class NodeRequirements {
             KubeNode.BRIDGE,
             ImageSupply.REGISTRIES,
             RuntimeAccess.DROP_IN,
+            RuntimeAccess.DROP_INS,
             KubeNode.PACKAGED_KUBEADM,
             DuplicateMachineIds.UUID,
             ClusterPreflight.BRIDGE_PLUGIN,

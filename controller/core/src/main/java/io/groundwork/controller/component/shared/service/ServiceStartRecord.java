@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.shared.service;
 
 import io.groundwork.agent.facts.FactRequest.WholeFile;
+import io.groundwork.agent.store.RecordStore;
 import io.groundwork.inventory.value.Version;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * it shows what is running even if the file was changed since.
  */
 public record ServiceStartRecord(String unitFile) {
+  public static final String FOLDER = RecordStore.STARTED;
 
   /** Returns the path of the copied unit file on the node. */
   public static String path(String unit) {

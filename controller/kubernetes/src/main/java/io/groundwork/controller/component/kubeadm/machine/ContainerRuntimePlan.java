@@ -125,7 +125,7 @@ public final class ContainerRuntimePlan {
   }
 
   private static Directory directory(String path) {
-    return new Directory(path, "root", "root", "0755", false);
+    return new Directory(path, "root", "root", null, false);
   }
 
   private static File file(String path, String content) {

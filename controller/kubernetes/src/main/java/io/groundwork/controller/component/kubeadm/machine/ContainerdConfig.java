@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.FileBackup;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -31,6 +32,18 @@ public record ContainerdConfig(KubeNode node) {
   /** Returns the file without later edits, so that a reset recognizes those. */
   File unedited() {
     return with(text(PRESENT).startsWith(MERGED) ? text(ORIGINAL) : "");
+  }
+
+  /** Returns an edited file as the operator's, without the inventory's logins. */
+  public List<Resource> keptByReset() {
+    try {
+      JsonNode settings = TomlText.parse(wanted().content());
+      return File.hasMark(text(PRESENT)) && !settings.equals(TomlText.parse(unedited().content()))
+          ? List.of(new File(PATH, File.withoutMark(text(PRESENT)), "root", "root", "0600", true))
+          : List.of();
+    } catch (JsonProcessingException e) {
+      return List.of(); // containerd cannot start with it, so the reset moves it aside.
+    }
   }
 
   /** Names the settings that cannot stay. */

@@ -82,7 +82,9 @@ final class ContainerdMerge {
 
   /** containerd refuses config_path beside mirrors, and beside a registry's tls. */
   private static boolean hasOwnRegistries(JsonNode registry) {
-    return !registry.path("config_path").asText().isEmpty()
+    // This list is the default of containerd 2.2.0, which then reads neither directory.
+    return !List.of("", "/etc/containerd/certs.d:/etc/docker/certs.d")
+            .contains(registry.path("config_path").asText())
         || !registry.path("mirrors").isEmpty()
         || registry.path("configs").findValue("tls") != null;
   }

@@ -95,6 +95,16 @@ public record ImageSupply(PlanContext planContext, NodeQueries nodeQueries, Find
     if (node.usesDocker() && proxy(node) != null) {
       check.warning("Docker gets no proxy", "its restart would end pods", "Set it in its unit.");
     }
+    // Only the names are read: the files may hold a password.
+    var dropIns = node.facts().file(RuntimeAccess.DROP_INS);
+    for (String name : dropIns == null ? List.<String>of() : dropIns.entries()) {
+      if (name.matches("(?i).*proxy.*\\.conf") && !node.usesDocker() && proxy(node) != null) {
+        check.warning(
+            "baseline.internet overrides " + RuntimeAccess.DROP_INS + "/" + name,
+            "containerd no longer uses that file's proxy and NO_PROXY",
+            "Add its exceptions to baseline.internet.no_proxy, and remove the file.");
+      }
+    }
   }
 
   /** Silence is only a warning: the cluster may run this registry, or need a repair without it. */

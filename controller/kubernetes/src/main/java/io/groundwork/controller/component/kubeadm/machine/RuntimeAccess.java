@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives containerd its registries and its proxy, also on members. */
 public record RuntimeAccess(Inventory inventory, KubeNode node) {
-  public static final String DROP_IN =
-      "/etc/systemd/system/containerd.service.d/zz-groundwork-pulls.conf";
+  public static final String DROP_INS = "/etc/systemd/system/containerd.service.d";
+  public static final String DROP_IN = DROP_INS + "/zz-groundwork-pulls.conf";
   private static final String VARIABLES = "/etc/containerd/groundwork.env";
   private static final String UNIT = "containerd.service";
   private static final String NOTICE = "# Written by Groundwork; changes here are overwritten.\n";

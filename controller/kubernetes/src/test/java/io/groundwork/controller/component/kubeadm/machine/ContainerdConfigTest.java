@@ -3,8 +3,11 @@ package io.groundwork.controller.component.kubeadm.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.FactsJson;
@@ -156,5 +159,47 @@ class ContainerdConfigTest {
     String written = DaemonJson.wanted(config("").node()).orElseThrow();
     cluster.facts("w1").file(DaemonJson.REQUEST, written).file(DaemonJson.ORIGINAL, original);
     assertThat(DaemonJson.unedited(config("").node())).contains(written);
+  }
+
+  @Test
+  void aResetLeavesOnlyAnEditedFileInForceAndRemovesTheInventorysLogins() {
+    cluster.set("/components/kubeadm/registries", "{r.test: {user: u, password: hunter2}}");
+    String written = cluster.file(ContainerdConfig.PATH, "kubeadm", "w1").content();
+    assertThat(written).contains("hunter2");
+    assertThat(config(written.replace("pause:3.9", "pause:3.8")).keptByReset()).isEmpty();
+
+    File kept = (File) config("root = '/data'\n" + written).keptByReset().get(0);
+    assertThat(kept.content()).contains("root = '/data'").doesNotContain("hunter2", File.MARK);
+    assertThat(config(kept.content()).keptByReset()).isEmpty();
+  }
+
+  @Test
+  void theDefaultListOfRegistryDirectoriesBecomesOneDirectory() throws IOException {
+    String found =
+        "version = 3\n[plugins.'io.containerd.cri.v1.images'.registry]\n"
+            + "config_path = '/etc/containerd/certs.d:/etc/docker/certs.d'";
+    assertThat(merged(found).findValuesAsText("config_path")).containsOnly(ImageSupply.REGISTRIES);
+  }
+
+  @Test
+  void existingDirectoriesKeepTheirMode() {
+    for (String path : List.of("/etc/containerd", "/etc/cni/net.d", "/etc/kubernetes")) {
+      assertThat(cluster.resources("kubeadm", "w1"))
+          .contains(new Directory(path, "root", "root", null, false));
+    }
+  }
+
+  @Test
+  void theOperatorsProxyDropInIsNamedIfTheInventoryOverridesIt() {
+    cluster.set("/components/baseline/internet", "{proxy: 'http://p.test:3128'}");
+    cluster.facts("w1").directory(RuntimeAccess.DROP_INS, "http-proxy.conf", "limits.conf");
+    Findings findings = new Findings();
+    new ImageSupply(cluster.planContext(), new FakeKubernetesCluster(), findings)
+        .checkRegistries(config("").node());
+    assertThat(FindingText.problems(findings.all()))
+        .singleElement()
+        .asString()
+        .startsWith("W")
+        .endsWith("/http-proxy.conf");
   }
 }
