@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.FileBackup;
@@ -46,7 +47,14 @@ public final class ContainerRuntimePlan {
     files.add(directory(dropIns()));
     files.add(file(dropIn(), Templates.render("kubeadm/record.conf", dropInModel())));
     files.add(new Directory(record(), "root", "root", "0700", false));
-    files.addAll(new RuntimeAccess(planContext.inventory(), kubeNode).files());
+    RuntimeAccess access = new RuntimeAccess(planContext.inventory(), kubeNode);
+    files.addAll(access.files());
+    if (isReverted) {
+      // The copies from the last start have passwords, so a reset deletes them, too.
+      access
+          .inputs()
+          .forEach(path -> files.add(new BinaryFile(record() + path, "", "root", "0600")));
+    }
     return files;
   }
 

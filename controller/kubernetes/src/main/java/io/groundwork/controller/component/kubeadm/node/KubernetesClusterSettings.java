@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record KubernetesClusterSettings(
     @Setting(
             doc =
-                "Address of the API server as HOST:PORT, for example that of a load balancer."
-                    + " Required for several control planes. Default: the only one.")
+                "Address of the API server as HOST:PORT: a load balancer, or the virtual_address."
+                    + " Required for several control planes. Default: the single control plane's address.")
         @OnChange(
             value = NO_RESTART,
             note = "A warning: only nodes that join use it.",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.SourceQuery.RegistryLogin;
+import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
@@ -62,6 +63,17 @@ class RegistriesTest {
     assertThat(node.queries(RegistryLogin.class))
         .extracting(q -> q.server().login() != null)
         .containsExactly(false, true);
+  }
+
+  @Test
+  void aResetDeletesTheStartedCopyWithThePassword() {
+    cluster.set(REGISTRIES, HUB);
+    String copy = "/var/lib/groundwork/started/containerd.service" + ContainerdConfig.PATH;
+
+    assertThat(ids()).noneMatch(id -> id.endsWith(copy));
+    assertThat(PlanContextBuilder.component("kubeadm").installedPhases(cluster.planContext()))
+        .flatMap(phase -> phase.resourcesByHost().getOrDefault("w1", List.of()))
+        .anyMatch(each -> each instanceof BinaryFile file && file.path().equals(copy));
   }
 
   @Test
