@@ -3,6 +3,7 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
@@ -17,6 +18,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.GitWorkTree;
+import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -223,6 +226,28 @@ class KubernetesClusterTest {
     assertThat(scenario.exit()).isZero();
     assertThat(scenario.journal.of("cp1 apply"))
         .containsExactly("cp1 apply former data of etcd", "cp1 apply no Kubernetes node");
+  }
+
+  @Test
+  void aLostControlPlaneOfThreeLeavesEtcd() {
+    kubernetes
+        .withThreeControlPlanes()
+        .answers
+        .put(
+            NodeQuery.Connect.class,
+            new Answer.Failure("No route to host", false, SystemError.NO_ROUTE));
+    scenario = new RunScenario(KubernetesMembers.of("1.29.6", "1.29.6"));
+    scenario.nodes.forEach((host, node) -> node.answers = query -> kubernetes.answer(host, query));
+    var options = new RemoveOperation.RemoveOptions("cp1", 1, false, null, UserConsent.GIVEN);
+
+    scenario.run(RemoveOperation.ofDeadHost(options, host -> Optional.empty()));
+
+    assertThat(failures()).isEmpty();
+    assertThat(kubernetes.queries(RemoveNode.class))
+        .containsExactly(new RemoveNode("cp1", true, 300_000));
+    assertThat(kubernetes.queries(KubernetesQuery.ShrinkEtcd.class))
+        .extracting(KubernetesQuery.ShrinkEtcd::member)
+        .containsExactly("cp1");
   }
 
   @Test
