@@ -53,7 +53,7 @@ class PulsarGatesTest implements NodeTrials {
           "%s-0\tw1\t10.244.1.5\t8080\n%s-1\tw2\t%s\t8080".formatted(name, name, secondAddress));
     }
     return new Answer.Text(
-        "@pod\tpulsar-bookie-1\t\t\tFalse\t0\tErrImageNeverPull\timage lab:9 is not present");
+        "@pod\tpulsar-bookie-1\t2026-01-01T10:00:00Z\t\tFalse\t0\tErrImageNeverPull\timage lab:9 is not present");
   }
 
   @Override
