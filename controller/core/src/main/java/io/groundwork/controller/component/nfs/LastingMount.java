@@ -20,7 +20,7 @@ record LastingMount(Inventory inventory, Host client, MountSetting setting) {
         host.has(Baseline.NAME) ? Baseline.settings(host).mounts() : List.of();
     return settings.stream()
         .map(each -> new LastingMount(inventory, host, each))
-        .filter(each -> !each.isFrom(host) || !each.directory().equals(each.path()))
+        .filter(each -> !each.isFrom(host) || !each.remotePath().equals(each.path()))
         .toList();
   }
 
@@ -33,7 +33,7 @@ record LastingMount(Inventory inventory, Host client, MountSetting setting) {
   }
 
   /** Returns the path on the server. */
-  String directory() {
+  String remotePath() {
     return setting.from().replaceAll("^.*?:(?=/)|(?<!:)/+$", "");
   }
 
@@ -51,7 +51,7 @@ record LastingMount(Inventory inventory, Host client, MountSetting setting) {
   /** Returns the exports that contain the directory. */
   List<ExportSetting> exports(Host server) {
     return NfsHosts.exports(server).stream()
-        .filter(each -> PathFileSystem.isWithin(directory(), each.path()))
+        .filter(each -> PathFileSystem.isWithin(remotePath(), each.path()))
         .toList();
   }
 
@@ -73,7 +73,7 @@ record LastingMount(Inventory inventory, Host client, MountSetting setting) {
     boolean isVersion3 = setting.options().stream().anyMatch(each -> each.matches("(nfs)?vers=3"));
     String served =
         new ExportTables(server, isReached ? planContext.facts(server) : Facts.NONE)
-            .mountPath(directory(), isVersion3 ? 3 : null, route::isFrom);
+            .mountPath(remotePath(), isVersion3 ? 3 : null, route::isFrom);
     String address = route.serverAddress();
     return entry(
         (address.contains(":") ? "[" + address + "]" : address) + ":" + served, !isReached);

@@ -45,7 +45,7 @@ final class MountValidation {
     return named == null || named.name().equals(named.address()) || mount.server().isPresent()
         ? null
         : new Violation(
-            named.name() + " does not export " + mount.directory(),
+            named.name() + " does not export " + mount.remotePath(),
             "add it to nfs.exports; for an export made by hand, name the server by its address");
   }
 
