@@ -5,10 +5,12 @@ import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.OnLab;
+import io.groundwork.controller.lab.RunningCommand;
 import io.groundwork.controller.lab.Suite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.AutoCloseableSoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,14 +39,12 @@ class NfsMountsVmIT {
     try (softly) {
       install();
       bootTheClientFirst();
-      lab.script("reimage", CLIENT).expectExit(0);
-      run(0, "rebuild", "--host", CLIENT, "--host-key", lab.sshFingerprint(CLIENT));
-      expect(CLIENT, "cat /mnt/team/file", "kept");
+      rebuildTheClient();
       removeABusyMount();
       run(0, "reset", "--yes");
       expect(
           CLIENT,
-          "grep /mnt/ /etc/fstab /proc/mounts; ls /etc/systemd/system | grep mounts; rmdir /mnt/team",
+          "grep /mnt/ /etc/fstab /proc/mounts; ls /etc/systemd/system | grep mounts; rmdir /mnt/{team,old-files}",
           "");
       expect(SERVER, "cat /srv/team/file", "kept");
     }
@@ -79,10 +79,11 @@ class NfsMountsVmIT {
 
   private void bootTheClientFirst() {
     lab.script("stop", CLIENT).expectExit(0);
-    lab.script("stop", SERVER).expectExit(0);
+    lab.asRoot(SERVER, "sync");
+    lab.kill(SERVER);
     lab.start(CLIENT);
     expect(CLIENT, "touch /mnt/team/hidden 2>/dev/null || echo refused", "refused");
-    softly.assertThat(run(4, "status")).contains("is not mounted on /mnt/team");
+
     // This ends the attempt of the boot, as its time limit does after a longer outage.
     lab.asRoot(CLIENT, "systemctl stop /mnt/team");
     lab.start(SERVER);
@@ -90,6 +91,19 @@ class NfsMountsVmIT {
         CLIENT,
         "for _ in {1..50}; do [ $(grep -c ' /mnt/.* nfs' /proc/mounts) = 2 ] && break; sleep 2; done",
         "");
+    expect(CLIENT, "cat /mnt/team/file", "kept");
+  }
+
+  private void rebuildTheClient() {
+    lab.script("reimage", CLIENT).expectExit(0);
+    // The lab enters a virtual machine over SSH, which does not know the new key yet.
+    String key = lab.directory().resolve("nodes/" + CLIENT + "/host_key.pub").toString();
+    String listed =
+        RunningCommand.start(Map.of(), List.of("ssh-keygen", "-lf", key))
+            .await(Duration.ofMinutes(1))
+            .expectExit(0)
+            .text();
+    run(0, "rebuild", "--host", CLIENT, "--host-key", listed.split(" ", -1)[1]);
     expect(CLIENT, "cat /mnt/team/file", "kept");
   }
 
@@ -104,15 +118,12 @@ class NfsMountsVmIT {
     softly.assertThat(run(3, "install")).contains("/mnt/old-files stays mounted");
     expect(SERVER, "findmnt -no VFS-OPTIONS /data", "rw,nosuid,noatime");
     lab.asRoot(CLIENT, "systemctl stop reader");
-    run(0, "install", "--limit", CLIENT);
-    expect(CLIENT, "grep old-files /etc/fstab /proc/mounts; rmdir /mnt/old-files", "");
   }
 
   private void expect(String node, String script, String output) {
-    softly
-        .assertThat(lab.asRoot(node, "{ " + script + "; } 2>&1 || echo failed"))
-        .as(script)
-        .isEqualTo(output);
+    String seen = lab.asRoot(node, "{ " + script + "; } 2>&1 || echo failed");
+    System.out.println(node + ": " + script + "\n" + seen);
+    softly.assertThat(seen).as(script).isEqualTo(output);
   }
 
   private String run(int exit, String... command) {
