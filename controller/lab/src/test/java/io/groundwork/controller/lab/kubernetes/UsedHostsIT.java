@@ -38,12 +38,12 @@ class UsedHostsIT {
   @Test
   void installKeepsTheOperatorsSettingsAndResetGivesTheHostBack() {
     lab.up("1", "--kubernetes", "--used", "--kubernetes-version", KubernetesPrograms.RELEASE);
-    assertThat(run("check").expectExit(3).out())
+    assertThat(run("check", "--output", "json").expectExit(3).out())
         .contains(FLANNEL, "ip link delete cni0", "containerd-settings");
     asRoot("ip link delete cni0; mv " + FLANNEL + " " + FLANNEL + ".disabled");
     String before = asRoot(OPERATORS);
 
-    String installed = run("install").expectExit(0).out();
+    String installed = run("install", "--output", "json").expectExit(0).out();
 
     assertAll(
         () -> assertThat(installed).contains("/etc/crictl.yaml: debug: true"),
@@ -73,7 +73,7 @@ class UsedHostsIT {
   }
 
   private void chronyKeepsItsClients() {
-    assertThat(withChrony("install", "--only", "baseline").expectExit(0).out())
+    assertThat(withChrony("install", "--only", "baseline", "--output", "json").expectExit(0).out())
         .contains("chrony.conf: pool");
     assertThat(asRoot("chronyc accheck 192.0.2.1; chronyc accheck 198.51.100.1"))
         .isEqualTo("208 Access allowed\n208 Access allowed");
