@@ -55,9 +55,9 @@ record RegistryLogins(KubeNode node) {
   /** Returns a member's file, of which only the logins change; empty if it has and gets none. */
   Optional<File> ofMember() {
     String found = node.facts().text(ContainerdConfig.PRESENT).orElse("");
-    File file =
-        addedTo(new File(ContainerdConfig.PATH, removedFrom(found), "root", "root", "0600", true));
-    return Optional.of(file).filter(wanted -> (found + wanted.content()).contains(BEGIN));
+    List<String> secrets = found.lines().filter(line -> line.matches("(?i).*auth.*=.*")).toList();
+    var rest = new File(ContainerdConfig.PATH, removedFrom(found), "root", "root", "0600", secrets);
+    return Optional.of(addedTo(rest)).filter(file -> (found + file.content()).contains(BEGIN));
   }
 
   void check(HostCheck check) {

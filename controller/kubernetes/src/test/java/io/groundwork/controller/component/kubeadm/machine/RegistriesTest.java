@@ -208,4 +208,15 @@ class RegistriesTest {
             "10.244.0.0/16");
     assertThat(variables.shown(variables.content())).doesNotContain("a%24b");
   }
+
+  @Test
+  void aMembersDiffHidesOnlyTheLogins() {
+    join(file("config.toml").content() + "[own]\nauth = 'cm9ib3Q='\n");
+    cluster.set(REGISTRIES, HUB);
+    File config = file("config.toml");
+
+    assertThat(config.shown(config.content()))
+        .contains("SystemdCgroup = true")
+        .doesNotContain("cm9ib3Q", "ter2");
+  }
 }
