@@ -48,6 +48,13 @@ record RegistryValidation(Registries all, String name) {
       return new Violation(
           "mirror is not http[s]://HOST[:PORT][/PATH]", "a mirror's login needs its own entry");
     }
+    String image = entry.testImage();
+    if (image != null && (!image.matches("\\w[\\w./:@-]*") || image.startsWith(name + "/"))) {
+      return new Violation("test_image is not valid", "expected NAME:TAG, without the registry");
+    }
+    if (image != null && node.cluster() == null) {
+      return new Violation("test_image needs a cluster", "remove it, or set kubeadm.cluster");
+    }
     if ((entry.user() == null) != (entry.password() == null)) {
       return new Violation("only one of user and password is set", "set both");
     }

@@ -217,4 +217,14 @@ class RegistriesAndProxyIT {
                 "ls /etc/containerd/certs.d; grep -rlE '4711-?secret' " + places + " || true"))
         .isEmpty();
   }
+
+  @Test
+  @Order(5)
+  void everyNodePullsTheTestImage() {
+    String setting = REGISTRIES + "/" + tokens.name() + "/test_image";
+
+    assertThat(run(0, inventory().set(setting, LabRegistry.IMAGE), "install"))
+        .contains("test images pulled");
+    assertThat(run(3, inventory().set(setting, "lab/sleeper:2"), "verify")).contains("not found");
+  }
 }

@@ -82,6 +82,10 @@ public final class ClusterPhases {
                 new NodesReady(first.name(), nodes, false),
                 new PodsConnected(first.name(), nodes, absent, node(first).sandboxImage())));
     phases.add(AppliedManifests.alsoOnFutureFirst(planContext, network));
+    List<Gate> pulls = ImagesPulled.of(first.name(), nodes);
+    if (!pulls.isEmpty()) {
+      phases.add(phase("Pull", nodes, host -> List.of(), pulls));
+    }
     return phases;
   }
 

@@ -13,7 +13,8 @@ public record RegistrySettings(
     @Setting(doc = "URL to try first. For plain HTTP, the registry's own.") @Nullable String mirror,
     @Setting(doc = "PEM file on your machine with its CA.") @Nullable String authority,
     @Setting(doc = "Login, which no mirror gets.") @Nullable String user,
-    @Setting(doc = "Password or token of the user.") @Nullable Secret password) {
+    @Setting(doc = "Password or token of the user.") @Nullable Secret password,
+    @Setting(doc = "NAME:TAG that every node pulls as proof.") @Nullable String testImage) {
   public Optional<Path> authorityFile(Inventory inventory) {
     Path folder = inventory.file().toAbsolutePath().resolveSibling("");
     return Optional.ofNullable(authority).map(file -> LocalPaths.resolve(file, folder));

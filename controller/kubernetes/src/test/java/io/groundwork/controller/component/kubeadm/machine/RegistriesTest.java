@@ -164,7 +164,8 @@ class RegistriesTest {
         "{r.test: {mirror: 'https://u:p@m.test'}} | mirror is not",
         "{r.test: {user: u}} | only one of",
         "{r.test: {authority: missing.crt}} | cannot read",
-        "{r.test: {authority: /dev/null}} | is no CA"
+        "{r.test: {authority: /dev/null}} | is no CA",
+        "{r.test: {test_image: r.test/a}} | test_image is not valid"
       })
   void mistakesAreNamed(String registries, String message) {
     assertThat(cluster.set(REGISTRIES, registries).validate("kubeadm").messages())
