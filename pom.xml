@@ -400,6 +400,8 @@
           <environmentVariables>
             <!-- Every simulated plan would read the logs of this machine's real runs. -->
             <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
+            <!-- Without a locale, Java passes only ASCII to programs and file names. The launcher sets one, too. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
