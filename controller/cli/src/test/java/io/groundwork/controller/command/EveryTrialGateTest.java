@@ -46,6 +46,9 @@ class EveryTrialGateTest {
             .remove("/components/kafka/listeners/realm")
             .remove("/components/security/kerberos")
             .remove("/components/security/users/etl"));
+    clusters.add(
+        PlanContextBuilder.example("kafka-on-kubernetes.yaml")
+            .set("/components/kubeadm/registries", "{r.test: {test_image: 'team/app:1.0'}}"));
     Map<String, Gate> first = plan(clusters);
     Map<String, Gate> later = plan(clusters);
     assertThat(first.keySet()).containsExactlyInAnyOrderElementsOf(allTrialGates());
