@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record NfsMountTable(List<Entry> entries) implements Resource {
   private static final String MARK = ",x-groundwork=";
+  private static final String MOUNTS = "/proc/self/mounts";
+
+  /** The options about access and failure, which the kernel shows as they are written. */
+  private static final String DECISIVE = "r[ow]|no(suid|dev|exec)|soft|hard|sec=\\w+";
+
   private static final Duration LIMIT = Duration.ofSeconds(90);
 
   /**
@@ -80,14 +85,20 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
   }
 
   private static @Nullable String mountedOn(NodeView node, String path) throws IOException {
-    return FstabMounts.source(node.text("/proc/self/mounts", 4 << 20), path);
+    return FstabMounts.source(node.text(MOUNTS, 4 << 20), path);
+  }
+
+  /** Checks whether the operator has a line for a mount point in the text of /etc/fstab. */
+  public static boolean hasOtherLine(String fstab, String path) {
+    return FstabMounts.source(fstab, path) != null
+        && !FstabMounts.marked(fstab, MARK).contains(path);
   }
 
   private static void requireFree(NodeView node, Entry entry, String fstab) throws IOException {
     String path = entry.path();
     String mounted = mountedOn(node, path);
     boolean isOwn = FstabMounts.marked(fstab, MARK).contains(path);
-    if (!isOwn && FstabMounts.source(fstab, path) != null) {
+    if (hasOtherLine(fstab, path)) {
       throw new IOException(
           "/etc/fstab already has a line for " + path + "; remove that line, or set another path");
     }
@@ -99,6 +110,15 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
     } else if (!isOwn && !List.of(entry.from(), entry.source()).contains(mounted)) {
       throw new IOException(
           mounted + " is already mounted on " + path + "; unmount it, or set another path");
+    } else if (!isOwn) {
+      String inForce = FstabMounts.options(node.text(MOUNTS, 4 << 20), path);
+      for (String option : entry.options()) {
+        if (option.matches(DECISIVE) && !List.of(inForce.split(",", -1)).contains(option)) {
+          throw new IOException(
+              "%s is already mounted on %s, without the option %s; unmount it"
+                  .formatted(mounted, path, option));
+        }
+      }
     }
   }
 

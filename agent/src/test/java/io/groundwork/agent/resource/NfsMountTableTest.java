@@ -85,7 +85,8 @@ class NfsMountTableTest {
   @CsvSource({
     "/mnt/team/file, x, would hide its files",
     "/etc/fstab, nas:/team /mnt/team/ nfs ro 0 0, remove that line",
-    "/proc/self/mounts, /dev/sdb /mnt/team xfs rw 0 0, unmount it"
+    "/proc/self/mounts, /dev/sdb /mnt/team xfs rw 0 0, unmount it",
+    "/proc/self/mounts, nas:/team /mnt/team nfs4 rw 0 0, without the option ro"
   })
   void aPathInUseIsRefusedUntilItIsFree(String file, String text, String words) throws IOException {
     machine.put(file, text);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.nfs;
 
+import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Resource;
@@ -21,6 +22,8 @@ record MountPhase(PlanContext planContext) {
   /** Its script shows that a host has had mounts: it is written first, and stays until a reset. */
   static final RepairTimer TIMER =
       new RepairTimer("mounts", "Restore Groundwork's NFS mounts", "timers.target");
+
+  static final PrivateFile FSTAB = new PrivateFile("/etc/fstab");
 
   private static final String SCRIPT = Templates.verbatim(MountPhase.class, "mounts.sh");
 

@@ -64,6 +64,7 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
             List.of(
                 NfsVersions.SERVER_DROP_IN, NfsVersions.STATD_DROP_IN, NfsPhases.THREADS_DROP_IN))
         .inspect(List.of(MountPhase.TIMER.script()))
+        .request(LastingMount.of(inventory, host).isEmpty() ? List.of() : List.of(MountPhase.FSTAB))
         .waivers(
             NfsHosts.serves(host)
                 ? List.of(NfsHosts.SERVER, NfsHosts.MOUNT)

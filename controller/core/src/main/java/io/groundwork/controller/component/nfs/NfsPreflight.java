@@ -2,6 +2,7 @@ package io.groundwork.controller.component.nfs;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.system.ExportsText.Entry;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -36,7 +37,16 @@ final class NfsPreflight {
       if (NfsHosts.mounts(planContext.inventory(), host)) {
         client(host, facts);
       }
-      new MountPhase(planContext).mounts(host).forEach(this::admission);
+      for (LastingMount mount : new MountPhase(planContext).mounts(host)) {
+        admission(mount);
+        if (NfsMountTable.hasOtherLine(facts.text(MountPhase.FSTAB).orElse(""), mount.path())) {
+          new HostCheck(findings, host.name(), "mount-by-hand")
+              .error(
+                  "/etc/fstab already has a line for " + mount.path(),
+                  "two lines for one path conflict, and Groundwork does not change yours",
+                  "Remove that line, or set another path in baseline.mounts.");
+        }
+      }
     }
   }
 

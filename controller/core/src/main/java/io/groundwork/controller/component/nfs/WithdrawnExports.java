@@ -31,10 +31,14 @@ final class WithdrawnExports {
   static void warn(PlanContext planContext, Findings findings) {
     for (Host host : planContext.hostsWith(NfsHosts.NAME)) {
       for (String path : of(host, planContext.facts(host))) {
+        var all = new NfsServer(planContext, host).mounts().stream();
+        List<String> mounts =
+            all.filter(m -> isWithdrawn(host, m.export(), path)).map(Object::toString).toList();
         new HostCheck(findings, host.name(), "export-withdrawn")
             .warning(
                 path + " will no longer be exported",
-                "its files stay there, but clients that have mounted it lose access",
+                "its files stay there, but clients that have mounted it lose access"
+                    + (mounts.isEmpty() ? "" : ": " + String.join(", ", mounts)),
                 "Unmount it on the clients first. If it has a new path, move the files by hand.");
       }
     }

@@ -77,6 +77,16 @@ class LastingMountTest {
   }
 
   @Test
+  void checkNamesTheOperatorsLineForAMountPoint() {
+    mount("nas:/a");
+    cluster.facts("client").file(MountPhase.FSTAB, "nas:/a /mnt/a nfs defaults 0 0\n");
+    assertThat(FindingText.problems(cluster.preflight("nfs")))
+        .containsExactly("E client mount-by-hand: /etc/fstab already has a line for /mnt/a");
+    cluster.facts("client").file(MountPhase.FSTAB, "nas:/a /mnt/a nfs ro,x-groundwork=nas:/a 0 0");
+    assertThat(FindingText.problems(cluster.preflight("nfs"))).isEmpty();
+  }
+
+  @Test
   void aHostThatTheExportDoesNotAdmitIsRefusedUntilItIsAdded() {
     mount("server:/srv/a");
     cluster.set("/components/nfs/exports", "[{path: /srv/a, clients: {10.88.0.0/24: [rw]}}]");

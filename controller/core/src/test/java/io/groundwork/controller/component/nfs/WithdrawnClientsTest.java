@@ -53,6 +53,14 @@ class WithdrawnClientsTest {
   }
 
   @Test
+  void theMountsOfARemovedExportAreNamed() {
+    mount("/mnt");
+    cluster.set("/components/nfs/exports", "[{path: /srv/b, clients: {client: [rw]}}]");
+    assertThat(cluster.preflight("nfs"))
+        .anyMatch(finding -> finding.why().endsWith("lose access: client at /mnt"));
+  }
+
+  @Test
   void theLossOfWriteAccessIsNamed() {
     mount("/mnt");
     assertThat(edit("10.77.0.2: [ro]"))
