@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Defines what is configured on the machines, and in which order: see {@link #all()}. A change that
@@ -185,9 +186,7 @@ final class BaselinePhases {
 
   Chrony chrony(Host host) {
     List<String> directives =
-        Baseline.settings(host).timeServers().isEmpty()
-            ? List.of()
-            : new TimeServers(planContext.inventory(), host).directives(planContext);
+        new TimeServers(planContext.inventory(), host).directives(planContext);
     return new Chrony(planContext.facts(host), directives);
   }
 
@@ -222,7 +221,7 @@ final class BaselinePhases {
   }
 
   /**
-   * Configures chrony on one host: its service and, if the inventory lists time servers, its
+   * Configures chrony on one host: its service and, if it has time servers or clients, its
    * configuration. Names of the unit and files differ between Debian and the CentOS family.
    */
   static final class Chrony {
@@ -232,6 +231,13 @@ final class BaselinePhases {
     private static final String DEBIAN = "/etc/chrony/chrony.conf";
     private static final String RED_HAT = "/etc/chrony.conf";
     private static final String CONF_D = "/etc/chrony/conf.d";
+    private static final FactRequest.DirectoryLines TIMESYNCD =
+        new FactRequest.DirectoryLines("/etc/systemd/timesyncd.conf.d", "NTP=");
+    private static final List<FactRequest.FileLines> FORMER =
+        List.of(
+            new FactRequest.FileLines("/etc/systemd/timesyncd.conf", "NTP="),
+            new FactRequest.FileLines("/etc/ntp.conf", "server"),
+            new FactRequest.FileLines("/etc/ntpsec/ntp.conf", "server"));
     private static final String DEFAULTS =
         """
         driftfile /var/lib/chrony/drift
@@ -260,6 +266,8 @@ final class BaselinePhases {
 
     static List<FactRequest<?>> requests() {
       List<FactRequest<?>> all = FactRequest.PathState.of(List.of(CONF_D));
+      all.add(TIMESYNCD);
+      all.addAll(FORMER);
       for (String path : List.of(DEBIAN, RED_HAT)) {
         all.addAll(List.of(new PrivateFile(path), new PrivateFile(path + FileBackup.ENDING)));
       }
@@ -301,6 +309,15 @@ final class BaselinePhases {
       return text.lines().filter(line -> !line.matches("|#.*|include " + CONF_D + ".*")).toList();
     }
 
+    /** Returns the lines with the servers of timesyncd and ntpd, until chrony is installed. */
+    List<String> formerServers() {
+      var dropIns = facts.find(TIMESYNCD).stream().flatMap(each -> each.byPath().values().stream());
+      return Stream.concat(dropIns, FORMER.stream().map(facts::answer))
+          .flatMap(file -> file.optionalText().orElse("").lines())
+          .filter(line -> !line.endsWith("=") && present().isEmpty())
+          .toList();
+    }
+
     private String present() {
       return facts.text(new PrivateFile(conf)).orElse("");
     }
@@ -309,9 +326,14 @@ final class BaselinePhases {
       return facts.text(new PrivateFile(conf + FileBackup.ENDING));
     }
 
-    /** Returns the directives, then the operator's file without its servers, or else defaults. */
+    /**
+     * Returns the directives, then the operator's file, or else defaults. The file's servers stay
+     * on a host that is the origin of the cluster's time.
+     */
     private String settings() {
       String own = MARK + String.join("\n", directives) + "\n";
+      boolean hasServers = own.contains("\nserver ");
+      boolean servesOwnClock = own.contains("\nlocal ");
       String found = present();
       if (File.hasMark(found) && found.contains(KEPT)) {
         found = original().orElse("");
@@ -320,7 +342,14 @@ final class BaselinePhases {
         if (own.contains("\nallow ")) {
           found = found.replaceAll("(?im)^[ \t]*(port[ \t]|bindaddress[ \t]+(127\\.|::1))", "# $0");
         }
-        return own + KEPT + found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");
+        if (hasServers && !servesOwnClock) {
+          found = found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");
+        }
+        return own + KEPT + found;
+      }
+      if (!hasServers && !servesOwnClock) {
+        // The distribution's servers are in the file of its package, which may not be there yet.
+        return own + "include " + conf + FileBackup.ENDING + "\n";
       }
       Facts.FileFact more = facts.file(CONF_D);
       boolean includes = more != null && more.entries().stream().anyMatch(e -> e.endsWith(".conf"));

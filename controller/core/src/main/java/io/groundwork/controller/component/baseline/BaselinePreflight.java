@@ -31,6 +31,9 @@ final class BaselinePreflight {
       hugePages(findings, host, facts, settings.transparentHugepage());
       seLinux(findings, host, facts, settings.selinux());
       clock(findings, host, facts, settings.time());
+      if (Baseline.runsChrony(host) && settings.timeServers().isEmpty()) {
+        formerServers(new HostCheck(findings, host.name(), "time-source"), facts);
+      }
       firewall(planContext, findings, host, facts);
       clients(planContext, findings, host, facts);
       for (Disk disk : settings.disks()) {
@@ -117,6 +120,16 @@ final class BaselinePreflight {
           "a container (" + facts.traits().container() + ") uses the clock of its machine",
           "chrony cannot set the clock in a container",
           "Synchronize the clock of the machine that runs the container.");
+    }
+  }
+
+  private static void formerServers(HostCheck check, Facts facts) {
+    List<String> lines = new BaselinePhases.Chrony(facts, List.of()).formerServers();
+    if (!lines.isEmpty()) {
+      check.warning(
+          "chrony does not take over the present time service's " + String.join("; ", lines),
+          "it replaces that service, and asks the distribution's servers",
+          "List your servers in baseline.time_servers.");
     }
   }
 

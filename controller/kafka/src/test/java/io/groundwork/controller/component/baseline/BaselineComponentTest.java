@@ -322,6 +322,54 @@ class BaselineComponentTest {
         .doesNotContain("local");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"[]", "[node1]", "[node1, node2]"})
+  void aHostThatServesTheOthersKeepsItsOwnServers(String servers) {
+    cluster.set("/components/baseline", "{time: chrony, time_servers: [node1]}");
+    set("time_servers: " + servers);
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), "server ntp.example.net\n");
+    assertThat(chronyConf())
+        .contains("\nallow 10.77.0.12\n")
+        .endsWith("\nserver ntp.example.net\n");
+  }
+
+  @Test
+  void aServingHostWithoutChronyGetsTheServersOfThePackage() {
+    cluster.set("/components/baseline", "{time: chrony}");
+    cluster.set("/hosts/node2/baseline", "{time_servers: [node1]}");
+    String written = chronyConf();
+    assertThat(written)
+        .endsWith("\nallow 10.77.0.12\ninclude /etc/chrony.conf.before-groundwork\n");
+
+    cluster
+        .facts("node1")
+        .file(new PrivateFile("/etc/chrony.conf"), written)
+        .file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool example.net\n");
+    assertThat(chronyConf()).isEqualTo(written);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/etc/systemd/timesyncd.conf, NTP=ntp.example.net",
+    "/etc/systemd/timesyncd.conf.d/cloud-init.conf, NTP=ntp.example.net",
+    "/etc/ntpsec/ntp.conf, server ntp.example.net iburst"
+  })
+  void theServersOfAnotherTimeServiceAreNamedBeforeChronyReplacesIt(String file, String line) {
+    set("time: chrony");
+    cluster.facts("node1").file(file, "#NTP=\nNTP=\n");
+    assertThat(findings()).noneMatch(each -> each.contains("time-source"));
+
+    cluster.facts("node1").file(file, line + "\n");
+    assertThat(findings())
+        .contains(
+            "W node1 time-source: chrony does not take over the present time service's " + line);
+
+    set("time: chrony, time_servers: [ntp.example.net]");
+    assertThat(findings()).noneMatch(each -> each.contains("time-source"));
+  }
+
   @Test
   void theModuleOfASettingIsLoadedBeforeIt() {
     set("sysctl: {net.netfilter.nf_conntrack_max: 1048576, net.netfilter.nf_conntrack_acct: 1}");

@@ -74,7 +74,7 @@ class UsedHostsIT {
 
   private void chronyKeepsItsClients() {
     assertThat(withChrony("install", "--only", "baseline", "--output", "json").expectExit(0).out())
-        .contains("chrony.conf: pool");
+        .doesNotContain("chrony.conf: pool");
     assertThat(asRoot("chronyc accheck 192.0.2.1; chronyc accheck 198.51.100.1"))
         .isEqualTo("208 Access allowed\n208 Access allowed");
   }
