@@ -18,6 +18,7 @@ import io.groundwork.agent.resource.takeover.DataOwner;
 import io.groundwork.agent.resource.takeover.FormerOwner;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -213,9 +214,15 @@ public record Directory(
       return found == State.KEPT || found == State.CHANGED || isMount(node, path);
     }
 
-    /** Returns the content except lost+found, which belongs to the file system. */
+    /** Omits lost+found, and mount points, where a removal would empty another file system. */
     private List<String> inside(NodeView node) throws IOException {
-      return node.list(path).stream().filter(name -> !name.equals("lost+found")).toList();
+      List<String> names = new ArrayList<>();
+      for (String name : node.list(path)) {
+        if (!name.equals("lost+found") && !isMount(node, path + "/" + name)) {
+          names.add(name);
+        }
+      }
+      return names;
     }
 
     @Override

@@ -78,6 +78,18 @@ class FoundStateTest {
   }
 
   @Test
+  void whatIsMountedInAFoundDirectoryKeepsItsFiles() throws IOException {
+    makeTeamDirectory();
+    apply(FOUND, EXPORT);
+    machine.put(TEAM + "/file", "data");
+    machine.put(TEAM + "/archive/file", "of another disk");
+    machine.put("/proc/self/mounts", "/dev/sdb " + TEAM + "/archive xfs rw 0 0\n");
+    apply(new Directory.Reverted(TEAM, true));
+    assertThat(machine.at(TEAM + "/file")).doesNotExist();
+    assertThat(machine.at(TEAM + "/archive/file")).exists();
+  }
+
+  @Test
   void aCreatedDirectoryGoesAndAnEmptyOneThatWasFoundStays() throws IOException {
     apply(FOUND, EXPORT, FOUND);
     assertThat(reset(false)).isEqualTo("gone");
