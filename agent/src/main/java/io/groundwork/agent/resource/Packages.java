@@ -182,6 +182,8 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
     /** The package name under which rpm stores keys. The version begins with the short key id. */
     private static final String KEYRING = "gpg-pubkey";
 
+    private static final String TIME_SERVICES = "systemd-timesyncd|ntp|ntpsec|openntpd";
+
     public Reverted {
       keep = List.copyOf(keep);
       others = List.copyOf(others);
@@ -205,6 +207,8 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
       }
       loose(node, record).forEach(name -> drift.compare("hold of " + name, "held", ""));
       keys(node, record).forEach(key -> drift.compare("key " + key, "trusted", ""));
+      returning(record, removablePackages)
+          .forEach(name -> drift.compare("package " + name, "", "installed"));
       boolean nothing = drift.drift().isEmpty();
       if (nothing && record.hasOtherEntries(removablePackages.retained().keySet(), keep)) {
         drift.add(Difference.described("record", "the installed packages", ""));
@@ -217,6 +221,14 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
       List<String> ours = new ArrayList<>(record.held());
       ours.removeAll(keep);
       return node.packages(ours).held();
+    }
+
+    /** Returns the time services that chrony has replaced, unless it stays. */
+    private static List<String> returning(PackageRecord record, RemovablePackages packages) {
+      boolean isOwn = record.installedPackages().contains("chrony");
+      return isOwn && !packages.retained().containsKey("chrony")
+          ? record.lost().stream().filter(name -> name.matches(TIME_SERVICES)).toList()
+          : List.of();
     }
 
     private static List<String> keys(NodeView node, PackageRecord record) throws IOException {
@@ -243,7 +255,20 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
       for (String key : keys(node, record)) {
         CheckedCommand.run(node, List.of("rpm", "-e", KEYRING + "-" + key));
       }
-      record.retain(node, removablePackages.retained().keySet(), keep);
+      List<String> returning = returning(record, removablePackages);
+      try {
+        if (!returning.isEmpty()) {
+          tool.install(node, returning.stream().map(Wanted::any).toList(), record);
+        }
+      } catch (IOException e) {
+        throw new IOException(
+            "%s, which chrony had replaced, cannot be installed again (%s); install it by hand, and run reset again"
+                .formatted(String.join(", ", returning), e.getMessage()),
+            e);
+      } finally {
+        // Also after a failure, so that a host without repositories can finish its reset.
+        record.retain(node, removablePackages.retained().keySet(), keep);
+      }
     }
 
     @Override
@@ -257,16 +282,16 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
         along.addAll(PackageRecord.of(node, other).installedPackages());
       }
       List<String> left = new ArrayList<>();
-      RemovablePackages.of(node, record, keep, along)
-          .retained()
-          .forEach((name, why) -> left.add("package " + name + " (" + why + ")"));
+      RemovablePackages packages = RemovablePackages.of(node, record, keep, along);
+      packages.retained().forEach((name, why) -> left.add("package " + name + " (" + why + ")"));
       record
           .formerVersions()
           .forEach(
               w ->
                   left.add(
                       "package " + w.replace(" ", " (was installed before, in version ") + ")"));
-      for (String name : record.lost()) {
+      List<String> back = returning(record, packages);
+      for (String name : record.lost().stream().filter(each -> !back.contains(each)).toList()) {
         left.add(
             "package "
                 + name

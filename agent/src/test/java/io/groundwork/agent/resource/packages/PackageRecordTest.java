@@ -1,6 +1,7 @@
 package io.groundwork.agent.resource.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.resource.FakeNode;
 import io.groundwork.agent.resource.GoldenCasesTest;
@@ -13,10 +14,12 @@ import org.junit.jupiter.api.Test;
 /** Checks what is recorded when packages are installed, and what a reset does with that record. */
 class PackageRecordTest {
   private static final String FILE = "/var/lib/groundwork/before/packages-kubeadm";
-  private static final String APT =
+  private static final String APT_GET =
       "env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -o Acquire::http::Timeout=15"
-          + " -o Acquire::https::Timeout=15 -o Acquire::Retries=1 install -y"
-          + " --no-install-recommends -o Dpkg::Options::=--force-confdef"
+          + " -o Acquire::https::Timeout=15 -o Acquire::Retries=1 ";
+  private static final String APT =
+      APT_GET
+          + "install -y --no-install-recommends -o Dpkg::Options::=--force-confdef"
           + " -o Dpkg::Options::=--force-confold ";
   private static final String DNF =
       "dnf -y --setopt=timeout=15 --setopt=retries=2 --setopt=*.skip_if_unavailable=1"
@@ -55,10 +58,48 @@ class PackageRecordTest {
             "put chrony", "put libedit2", "lost systemd-timesyncd", "was tzdata 2024a-0");
     define("removes chrony,libedit2 chrony,libedit2");
     assertThat(new Packages.Reverted("kubeadm", List.of(), List.of()).leftovers(node))
-        .containsExactly(
-            "package tzdata (was installed before, in version 2024a-0)",
+        .containsExactly("package tzdata (was installed before, in version 2024a-0)");
+    define("removes libedit2 libedit2");
+    assertThat(new Packages.Reverted("kubeadm", List.of("chrony"), List.of()).leftovers(node))
+        .contains(
             "package systemd-timesyncd (removed by the package manager because of a"
                 + " conflict; not installed again)");
+  }
+
+  private Packages.Reverted resetOfChrony() {
+    define(
+        "packages apt",
+        "file " + FILE + " 0600 0 0 put chrony\\nlost systemd-timesyncd\\n",
+        "package chrony 4.3-2",
+        "package systemd-timesyncd -",
+        "removes chrony chrony",
+        "run 0 " + APT_GET + "remove -y --no-auto-remove -o APT::Get::Purge=false chrony",
+        "then package chrony -",
+        "run 0 apt-cache madison systemd-timesyncd",
+        "says systemd-timesyncd | 252.1-1 | file:/mirror ./ Packages");
+    return new Packages.Reverted("kubeadm", List.of(), List.of());
+  }
+
+  @Test
+  void theTimeServiceThatChronyReplacedReturns() throws IOException {
+    Packages.Reverted reset = resetOfChrony();
+    define("run 0 " + APT + "systemd-timesyncd", "then package systemd-timesyncd 252.1-1");
+    assertThat(reset.observe(node).has("package systemd-timesyncd")).isTrue();
+
+    reset.apply(node, reset.observe(node));
+
+    assertThat(node.packages(List.of("systemd-timesyncd")).installed()).hasSize(1);
+    assertThat(reset.observe(node).isEmpty()).isTrue();
+  }
+
+  @Test
+  void aTimeServiceThatCannotReturnFailsOnlyOneReset() throws IOException {
+    Packages.Reverted reset = resetOfChrony();
+    define("run 100 " + APT + "systemd-timesyncd", "says E: Failed to fetch");
+
+    assertThatThrownBy(() -> reset.apply(node, reset.observe(node)))
+        .hasMessageContainingAll("systemd-timesyncd", "Failed to fetch", "install it by hand");
+    assertThat(reset.observe(node).isEmpty()).isTrue();
   }
 
   @Test
