@@ -30,8 +30,11 @@ import java.util.TreeMap;
 public record PlainPasswords(PlanContext planContext) {
   public static final String PATH = "/etc/kafka/plain.properties";
 
+  /** Reports mask this name's value, also if they do not know the file. */
+  private static final String KEY = "sasl.jaas.config";
+
   /** The value of a listener's sasl.jaas.config. */
-  public static final String JAAS_CONFIG = "${groundwork:" + PATH + ":jaas}";
+  public static final String JAAS_CONFIG = "${groundwork:" + PATH + ":" + KEY + "}";
 
   /** The line that tells versions of the file apart, without a password leaving the host. */
   static final FileLines FINGERPRINT = new FileLines(PATH, "fingerprint=");
@@ -138,7 +141,7 @@ public record PlainPasswords(PlanContext planContext) {
         jaas.append(" " + quoted("user_" + user.getKey()) + "=" + quoted(password));
       }
     }
-    return PropertiesFormat.line("jaas", jaas + ";");
+    return PropertiesFormat.line(KEY, jaas + ";");
   }
 
   private static String quoted(String text) {

@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.RevertContext;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PropertiesFormat;
@@ -43,11 +44,16 @@ class PlainPasswordsTest {
   void onlyAFileThatNoDiffShowsHasThePasswords() {
     File file = passwords("node1");
 
-    assertThat(PropertiesFormat.parse(file.content()).getProperty("jaas"))
+    assertThat(PropertiesFormat.parse(file.content()).getProperty("sasl.jaas.config"))
         .endsWith("required \"user_a@b\"=\"k7Qx\\\"ü\";");
     assertThat(file.shown(file.content().replace("k7Qx", "former"))).doesNotContain("former");
     assertThat(cluster.resource(Service.class, "kafka", "node1").reads(file)).isTrue();
     assertThat(properties()).contains("mechanisms=SCRAM-SHA-512,PLAIN\n").doesNotContain("k7Qx");
+  }
+
+  @Test
+  void aReportThatDoesNotKnowTheFileMasksItsPasswords() {
+    assertThat(SecretWords.mask(passwords("node1").content())).doesNotContain("k7Qx");
   }
 
   @Test
