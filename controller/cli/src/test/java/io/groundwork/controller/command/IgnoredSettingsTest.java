@@ -84,6 +84,8 @@ class IgnoredSettingsTest {
       none | kafka | jvm_options: [-Xss1m, -Dkafka.logs.dir=/data/logs] | kafka.logging sets the directory
       none | kafka-connect | jvm_options: ['-Djava.rmi.server.hostname={host}'] | ${host:name}
       none | kafka-connect | properties: {tag: '{address}'} | {address} is not filled in
+      none | kafka-connect | properties: {rest.port: 8084} | kafka-connect.port
+      none | security | mechanisms: [PLAIN] | only inside TLS
       none | zookeeper | properties: {peerType: observer} | every member votes
       none | zookeeper | jvm_options: [-Dzookeeper.admin.enableServer=true] | under zookeeper.properties
       required | zookeeper | jvm_options: [-Dzookeeper.ssl.enabledProtocols=TLSv1.3] | sets TLSv1.2,TLSv1.3
@@ -122,6 +124,7 @@ class IgnoredSettingsTest {
       security | mechanisms: [GSSAPI] | use SCRAM-SHA-512, SCRAM-SHA-256, PLAIN
       security | sasl_protocol: plain | mechanisms
       security | scram_port: 9093, controller_port: 9093 | the same port as
+      kafka | jvm_options: ['-Dlog4j.configuration=file:/my.properties'] | logging sets levels
       kafka | uid: 900 | user and group
       zookeeper | id: 1001 | only an adopted ensemble
       zookeeper | version: 3.4.14, properties: {admin.enableServer: true} | 3.4.14 is not supported

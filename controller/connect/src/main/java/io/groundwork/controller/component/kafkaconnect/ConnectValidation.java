@@ -64,6 +64,7 @@ final class ConnectValidation {
     settings.checkProperties(
         h -> of(h).properties(),
         (h, name) -> WorkerProperties.problemWith(name, Worker.Login.of(inventory)));
+    settings.checkProperties(h -> of(h).properties(), (h, name) -> formerAddress(name));
     settings.check(ConnectValidation::exactlyOnce, "properties", Worker.EXACTLY_ONCE);
     checkPlugins();
     if (hasUsableKafka()) {
@@ -132,6 +133,15 @@ final class ConnectValidation {
         ? new Violation(
             "a digest is set, but no archive",
             "set archive, or remove the digest to use kafka's tarball")
+        : null;
+  }
+
+  /** The sample file of Kafka 2 has these properties, and later releases ignore them. */
+  private static @Nullable Violation formerAddress(String name) {
+    return name.equals("rest.port") || name.equals("rest.host.name")
+        ? Violation.warning(
+            "'" + name + "' has no effect: Groundwork sets listeners",
+            "remove it; a worker listens on its host's address and kafka-connect.port")
         : null;
   }
 

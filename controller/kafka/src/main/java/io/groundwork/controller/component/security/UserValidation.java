@@ -53,6 +53,12 @@ public final class UserValidation {
       return new Violation(
           "the hosts have different mechanisms", "set them only under components.security");
     }
+    if (settings.offeredMechanisms().size() > 1
+        && !SecuritySettings.wanted(inventory).isEncrypted()) {
+      return Violation.warning(
+          "mechanisms has no effect: SASL is offered only inside TLS",
+          "set security.encryption to both or required");
+    }
     return settings.mechanisms().contains(known.get(0))
         ? null
         : Violation.warning("SCRAM-SHA-512 stays on: Groundwork logs in with it", "add it");

@@ -93,8 +93,9 @@ public final class JvmOptions {
               + (first.equals(option) ? "alone" : "and a space"),
           "write " + first + "=VALUE");
     }
+    String instead = first.startsWith("-Dlog") ? "; logging sets levels, sizes and directory" : "";
     return MANAGED.matcher(first).matches()
-        ? new Violation("'" + first + "' is not supported", "Groundwork sets it")
+        ? new Violation("'" + first + "' is not supported", "Groundwork sets it" + instead)
         : pasted(option, first, name);
   }
 

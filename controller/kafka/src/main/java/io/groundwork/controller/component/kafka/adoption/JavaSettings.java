@@ -99,7 +99,8 @@ record JavaSettings(FoundMember member, DataPlaces places, AdoptionFindings find
             "Not taken over: the log's configuration "
                 + invocation().absolute(option.replaceFirst("^[^=]*=(file:(//)?)?", ""))
                 + ". The log will be in /var/log/"
-                + member.component());
+                + member.component()
+                + ", unless you set logging");
       }
     }
     List<String> variables =
