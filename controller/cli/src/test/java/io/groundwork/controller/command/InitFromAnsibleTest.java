@@ -161,6 +161,7 @@ class InitFromAnsibleTest {
         "[kafka]|k1 ansible_host=10.0.0.1|[zk]|z1 ansible_host=10.0.0.1; k1 kafka+zookeeper",
         "[k8s_cluster:children]|masters|workers|[masters]|10.0.0.1|[workers]|10.0.0.2; node1 kubeadm, node2 kubeadm",
         "[kafka_controller]|a|[kafka_broker]|a|[kafka_connect]|b|[all:vars]|ansible_ssh_private_key_file=/absent.pem; a kafka+kafka-controller, b kafka-connect",
+        "[kafka]|localhost ansible_connection=local|[zk]|localhost; node1 kafka+zookeeper",
         "[nfs_server]|a|[nfs_clients]|b; a nfs"
       })
   void onlyGroupsWithUsualNamesGiveRoles(String text, String expected) throws IOException {
@@ -192,6 +193,42 @@ class InitFromAnsibleTest {
 
     assertThat(init(text, "--roles", "mq=kafka", "--roles", "kafka-controller")).as(said).isZero();
     assertThat(roles()).hasSize(4).endsWith("m3 kafka+kafka-controller", "m4 kafka");
+  }
+
+  @Test
+  void theAdviceLeadsFromTwoKindsOfQuorumToOne() throws IOException {
+    String text = "[kafka_broker]|a|[kafka_controller]|b|[zookeeper]|c";
+    assertThat(init(text)).isEqualTo(5);
+    assertThat(said).contains("both controllers and ZooKeeper", "GROUP=none");
+
+    assertThat(init(text, "--roles", "zookeeper=none")).as(said).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1001})
+  void idsThatANewEnsembleCannotHaveAreLeftOut(int id) throws IOException {
+    assertThat(init("[zk]|a myid=" + id + "|b myid=7|c myid=8")).as(said).isZero();
+
+    assertThat(target()).content().contains("{id: 1}", "{id: 3}");
+    assertThat(said).contains("variables: myid.");
+  }
+
+  @Test
+  void aPrivateAddressIsTakenIfItIsAnAddress() throws IOException {
+    assertThat(init("[zk]|a ansible_host=192.0.2.1 private_ip=10.0.0.1 ip=dhcp")).as(said).isZero();
+
+    assertThat(hosts(Host::address)).containsExactly("a 10.0.0.1");
+    assertThat(said).contains("variables: ip.");
+  }
+
+  @Test
+  void kubespraysJumpHostAndWorkingControlPlaneAreAnswered() throws IOException {
+    String text = "[kube_control_plane]|10.0.0.1|[kube_node]|10.0.0.2";
+    assertThat(init(text)).as(said).isZero();
+    assertThat(said).doesNotContain("ssh.bastion", "kubeadm.workloads");
+
+    assertThat(init(text + "|10.0.0.1|[bastion]|bastion")).as(said).isZero();
+    assertThat(said).contains("ssh.bastion", "kubeadm.workloads");
   }
 
   @Test

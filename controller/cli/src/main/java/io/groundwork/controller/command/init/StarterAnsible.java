@@ -108,6 +108,11 @@ public final class StarterAnsible {
           "Add --roles kafka-controller for controllers on the first brokers. "
               + howToAssign()
               + " If this cluster runs, use 'groundwork adopt' instead.");
+    } else if (roles().containsAll(StarterInventory.QUORUMS)) {
+      throw new InvalidInputException(
+          file.toString(),
+          "it has both controllers and ZooKeeper, but a new cluster needs one of them",
+          "Leave a group out with --roles GROUP=none: ZooKeeper's for Kafka 4, the controllers' for Kafka 3.");
     }
   }
 
@@ -130,7 +135,7 @@ public final class StarterAnsible {
   private String freeName(Machine machine) {
     String name = machine.names().get(0).replace('_', '-');
     for (int i = machines.size() + 1;
-        !AddressSyntax.isHostName(name) || machines.containsKey(name);
+        !AddressSyntax.isHostName(name) || name.equals("localhost") || machines.containsKey(name);
         i++) {
       name = "node" + i;
     }
@@ -185,7 +190,7 @@ public final class StarterAnsible {
     return all;
   }
 
-  /** Returns the file's ids if each member has its own, and otherwise counts the members. */
+  /** Returns the file's ids if each member has a valid one, and otherwise counts the members. */
   private List<Integer> ids(String role) {
     List<Machine> members = with(role);
     List<String> names = ID_VARIABLES.getOrDefault(role, List.of());
@@ -194,6 +199,7 @@ public final class StarterAnsible {
             .flatMap(each -> use(each.variables(), names).stream())
             .filter(id -> id.matches("\\d{1,9}"))
             .map(Integer::valueOf)
+            .filter(id -> !role.equals("zookeeper") || (id >= 1 && id <= 255))
             .distinct()
             .toList();
     if (given.size() == members.size()) {
@@ -234,9 +240,11 @@ public final class StarterAnsible {
     return new NamedHosts(ssh, usual.hosts().stream().map(this::withClusterAddress).toList(), own);
   }
 
-  /** Kubespray names the address inside the cluster in the variable ip. */
+  /** The address inside the cluster is ip for Kubespray, and often private_ip in clouds. */
   private NamedHost withClusterAddress(NamedHost host) {
-    return use(Objects.requireNonNull(machines.get(host.name())).variables(), List.of("ip"))
+    var addresses = new HashMap<>(Objects.requireNonNull(machines.get(host.name())).variables());
+    addresses.replaceAll((name, value) -> value.filter(text -> AddressSyntax.bytes(text) != null));
+    return use(addresses, List.of("ip", "private_ip"))
         .map(address -> new NamedHost(host.name(), address, host.login()))
         .orElse(host);
   }
@@ -323,8 +331,9 @@ public final class StarterAnsible {
     if (variables.stream().anyMatch(name -> name.matches("ansible_.*pass(word)?"))) {
       notes.add("No password is copied. Set ssh.password or sudo.password to \"${env:NAME}\".");
     }
-    if (variables.stream().anyMatch(name -> name.matches("ansible_ssh_.*args"))) {
-      notes.add("If ssh's arguments name a jump host, set ssh.bastion.");
+    if (hosts.contains("bastion")
+        || variables.stream().anyMatch(name -> name.matches("ansible_ssh_.*args"))) {
+      notes.add("If Ansible logs in through a jump host, set ssh.bastion.");
     }
     if (connections(machines.values(), "user").contains(Optional.empty())) {
       notes.add("Not every host has an ansible_user, and ansible.cfg is not read. Check ssh.user.");
@@ -333,6 +342,10 @@ public final class StarterAnsible {
         || connections(kafkaMembers(), "port").stream()
             .anyMatch(port -> !port.orElse("22").equals("22"))) {
       notes.add("Before you use adopt, put each host's User and Port into ~/.ssh/config.");
+    }
+    if (!Collections.disjoint(with(GroupRoles.CONTROL_PLANE), with(StarterKubernetes.COMPONENT))
+        && assigned().stream().anyMatch(starter::isWorker)) {
+      notes.add("A control plane that is also a worker needs kubeadm.workloads: true to run pods.");
     }
     if (with(GroupRoles.CONTROL_PLANE).size() > 1) {
       notes.add(
