@@ -118,6 +118,8 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
       return new Fact.Names(OffsetsAtStop.OF_BROKER.outdated(reachable(path), view));
     } else if (request instanceof UserAccess access) {
       return ReadAccess.read(access.user(), reachable(path), root, view);
+    } else if (request instanceof FactRequest.ClosedAncestors closed) {
+      return new Fact.Names(ReadAccess.closedAncestors(closed.user(), path, view));
     }
     PathStatus status = view.stat(path);
     if (status == null) {

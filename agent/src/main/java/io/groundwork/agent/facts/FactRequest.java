@@ -53,6 +53,9 @@ public sealed interface FactRequest<A> {
   /** Whether a user can read a regular file. */
   record UserAccess(String user, String path) implements OfPath<ReadAccess> {}
 
+  /** The directories above a path whose modes keep a user out. The user need not exist yet. */
+  record ClosedAncestors(String user, String path) implements OfPath<Fact.Names> {}
+
   /** What a program prints for --version, also if that is an error message. */
   record ProgramVersion(String program) implements OfText {}
 

@@ -7,6 +7,7 @@ import io.groundwork.agent.node.NodeView.PathStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -60,6 +61,20 @@ public record ReadAccess(boolean isPossible, List<Integer> groups) implements Fa
       }
     }
     return new ReadAccess(isPossible, isPossible ? List.copyOf(groups) : List.of());
+  }
+
+  /** Answers {@link FactRequest.ClosedAncestors}. */
+  static List<String> closedAncestors(String name, String path, NodeView view) throws IOException {
+    Account user = view.user(name);
+    List<String> closed = new ArrayList<>();
+    for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
+      PathStatus status = view.stat(path.substring(0, end));
+      Set<Integer> groups = new TreeSet<>();
+      if (status != null && (!permits(status, ENTER, user, groups) || !groups.isEmpty())) {
+        closed.add(path.substring(0, end));
+      }
+    }
+    return closed;
   }
 
   /** A take-over closes the entries of the configuration's directory before it opens that. */

@@ -54,6 +54,20 @@ class ReadAccessTest {
     assertThat(access("/etc/no-such-service/secrets/jaas.conf")).isEqualTo(expected(answer));
   }
 
+  @ParameterizedTest
+  @CsvSource({"rwx--x--x, ''", "rwxr-x---, /data", "rwx------, /data"})
+  void aDirectoryThatIsClosedToOthersIsNamed(String mode, String closed) throws IOException {
+    Files.createDirectories(root.resolve("etc"));
+    Files.writeString(root.resolve("etc/passwd"), "root:x:0:0::/root:/bin/sh\n");
+    Path data = Files.createDirectory(root.resolve("data"));
+    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString(mode));
+    var view = TempNode.view(root, new SystemCommands());
+
+    assertThat(String.join(" ", ReadAccess.closedAncestors("no-such-service", "/data/a/b", view)))
+        .isEqualTo(closed);
+    assertThat(ReadAccess.closedAncestors("no-such-service", "/data", view)).isEmpty();
+  }
+
   private FactAnswer access(String path) throws IOException {
     return ReadAccess.read(
         "no-such-service", path, root, TempNode.view(root, new SystemCommands()));

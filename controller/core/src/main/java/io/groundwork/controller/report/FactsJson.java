@@ -97,7 +97,9 @@ public record FactsJson(
     } else if (request instanceof FactRequest.Locales && answer instanceof Fact.Names found) {
       files.put("service locales", other("", found.names()));
     } else if (answer instanceof Fact.Names found) {
-      files.put("outdated replicas " + path, other(String.join("\n", found.names()), List.of()));
+      String kind =
+          request instanceof FactRequest.ClosedAncestors ? "closed above " : "outdated replicas ";
+      files.put(kind + path, other(String.join("\n", found.names()), List.of()));
     }
   }
 

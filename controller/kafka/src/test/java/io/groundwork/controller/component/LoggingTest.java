@@ -2,6 +2,8 @@ package io.groundwork.controller.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.facts.Fact;
+import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.agent.resource.Resource;
@@ -13,6 +15,7 @@ import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,6 +123,29 @@ class LoggingTest {
 
     cluster.facts("node1").wipe("/log/server.log");
     assertThat(ownerFindings(cluster).all()).isEmpty();
+  }
+
+  @Test
+  void aClosedDirectoryAboveTheLogsGetsAWarning() {
+    String service = "kafka-controller";
+    String path = "/home/ops/log";
+    PlanContextBuilder cluster =
+        cluster(4).set("/components/kafka-controller/logging", "{directory: " + path + "}");
+    cluster
+        .facts("node1")
+        .answer(
+            new FactRequest.ClosedAncestors("kafka", path), new Fact.Names(List.of("/home/ops")));
+    Findings findings = new Findings();
+
+    LogRules.preflight(
+        new HostCheck(findings, "node1", "log-directory"),
+        cluster.gathered("node1"),
+        service,
+        path);
+
+    assertThat(findings.all())
+        .map(each -> each.level() + " " + each.seen())
+        .containsExactly("WARNING the user kafka cannot enter /home/ops");
   }
 
   private static Findings ownerFindings(PlanContextBuilder cluster) {

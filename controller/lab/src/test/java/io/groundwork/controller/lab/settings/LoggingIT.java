@@ -100,6 +100,9 @@ class LoggingIT {
               + service
               + "}");
     }
+    lab.asRoot("node1", "chmod 750 /home/log");
+    assertThat(run(inventory, "check").text()).contains("the user kafka cannot enter /home/log");
+    lab.asRoot("node1", "chmod o+x /home/log");
     run(inventory, "stop", "--yes").expectExit(0);
     Groundwork.install(inventory).expectExit(0);
     for (String service : services) {

@@ -55,9 +55,15 @@ public record LogFile(
     List<FactRequest<?>> requests = PathState.of(configurations(service));
     if (LogSettings.of(host, service).directory() != null) {
       requests.addAll(PathState.of(List.of(pathOf(host, service))));
+      requests.add(closedAncestors(service, directoryOf(host, service)));
       requests.addAll(UnitSandbox.requests(service + ".service", List.of(pathOf(host, service))));
     }
     return requests;
+  }
+
+  /** Returns the request for what keeps a service from its logs. Controllers run as brokers do. */
+  public static FactRequest.ClosedAncestors closedAncestors(String service, String directory) {
+    return new FactRequest.ClosedAncestors(service.replace("-controller", ""), directory);
   }
 
   /** Returns the logging configurations that a service may have. */

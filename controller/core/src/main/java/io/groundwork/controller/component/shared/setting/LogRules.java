@@ -1,5 +1,7 @@
 package io.groundwork.controller.component.shared.setting;
 
+import io.groundwork.agent.facts.Fact;
+import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.HostCheck;
@@ -63,8 +65,18 @@ public final class LogRules {
     return SettingRules.directory(path);
   }
 
-  /** Refuses a directory with the files of another user. Several services run as kafka. */
+  /**
+   * Refuses a directory with the files of another user. Several services run as kafka. A closed
+   * directory above it is only a warning, because an ACL or a take-over may open it.
+   */
   public static void preflight(HostCheck check, Facts facts, String service, String path) {
+    FactRequest.ClosedAncestors request = LogFile.closedAncestors(service, path);
+    if (facts.answer(request) instanceof Fact.Names closed && !closed.names().isEmpty()) {
+      check.warning(
+          "the user " + request.user() + " cannot enter " + String.join(", ", closed.names()),
+          service + " writes no log file in " + path + ", and does not start with logging.gc",
+          "Run chmod o+x there, or set another " + service + ".logging.directory.");
+    }
     FileFact found = facts.file(path);
     if (found != null
         && !List.of(service, "kafka").contains(found.owner())
