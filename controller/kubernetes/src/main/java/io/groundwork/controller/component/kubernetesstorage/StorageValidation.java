@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubernetesstorage;
 
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.kubernetes.StaticVolumes.StaticVolume;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
@@ -113,9 +114,12 @@ final class StorageValidation {
    * on NFS.
    */
   private static @Nullable Violation writable(Inventory inventory, ExportSetting export) {
-    List<Host> workers =
-        KubernetesCluster.of(inventory).map(KubernetesCluster::workers).orElse(List.of());
-    Violation denied = StorageVolumes.accessDenied(export, workers);
+    List<Host> nodes =
+        KubernetesCluster.of(inventory).stream()
+            .flatMap(each -> Stream.concat(each.workers().stream(), each.controlPlanes().stream()))
+            .filter(host -> KubeNode.settings(host).takesOrdinaryPods())
+            .toList();
+    Violation denied = StorageVolumes.accessDenied(export, nodes);
     if (denied != null) {
       return denied;
     }

@@ -121,7 +121,7 @@ public final class StorageVolumes {
             "add exports or directories to " + NAME + ", or ask for a smaller size");
   }
 
-  /** Workers need access to all exports, but control planes only to those of their own pods. */
+  /** A control plane without {@code workloads} needs access only to the exports of its own pods. */
   private static @Nullable Violation controlPlanesDenied(
       Inventory inventory, String component, String storageClass) {
     List<Host> nodes =

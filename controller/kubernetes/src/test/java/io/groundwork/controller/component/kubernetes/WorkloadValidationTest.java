@@ -185,6 +185,15 @@ class WorkloadValidationTest {
   }
 
   @Test
+  void aControlPlaneWithWorkloadsNeedsAccessToAllExports() {
+    useNfs();
+    cluster.set("/hosts/cp1/address", "10.9.1.10");
+    assertThat(problems()).noneMatch(problem -> problem.contains("cannot write"));
+    cluster.set("/components/kubeadm/workloads", "true");
+    assertThat(problems()).anyMatch(problem -> problem.contains("cp1 cannot write to"));
+  }
+
+  @Test
   void anExportBelongsToOneStorageClass() {
     useNfs();
     cluster.set(

@@ -139,6 +139,10 @@ public record KubeadmSettings(
         .toList();
   }
 
+  public boolean takesOrdinaryPods() {
+    return !controlPlane() || workloads;
+  }
+
   public boolean controlPlane() {
     return node == Node.CONTROL_PLANE;
   }
