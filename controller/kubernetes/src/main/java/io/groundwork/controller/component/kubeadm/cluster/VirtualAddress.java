@@ -93,7 +93,7 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
     }
   }
 
-  /** Refuses a new virtual address at which a machine accepts or refuses connections. */
+  /** Refuses a new virtual address at which a machine answers. */
   public void checkFree(NodeQueries nodeQueries, Findings findings) {
     List<Keepalived> all = all();
     if (all.isEmpty()
@@ -103,15 +103,26 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
     }
     String asker = all.get(0).node().name();
     String address = all.get(0).address();
-    if (Stream.of(KubernetesCluster.API_PORT, SSH_PORT)
-        .map(port -> nodeQueries.ask(asker, new NodeQuery.Connect(address, port, CONNECT_MILLIS)))
-        .anyMatch(reply -> reply.isAnswered() || reply.error() == SystemError.REFUSED)) {
+    if (isTaken(address, asker, nodeQueries)) {
       new HostCheck(findings, asker, CHECK)
           .error(
               "a machine answers at " + address,
               "the virtual address must be free",
               "Set endpoint to a free address, or take this one from that machine. If it is your load balancer, remove virtual_address.");
     }
+  }
+
+  /** A machine whose firewall drops the connections has still answered their ARP request. */
+  private static boolean isTaken(String address, String asker, NodeQueries nodeQueries) {
+    List<String> neighbour = List.of("ip", "neighbour", "show", "to", address, "nud", "reachable");
+    return Stream.of(KubernetesCluster.API_PORT, SSH_PORT)
+            .map(
+                port ->
+                    nodeQueries.ask(asker, new NodeQuery.Connect(address, port, CONNECT_MILLIS)))
+            .anyMatch(reply -> reply.isAnswered() || reply.error() == SystemError.REFUSED)
+        || nodeQueries
+            .ask(asker, new NodeQuery.Output(neighbour, ClusterGate.KUBECTL_MILLIS))
+            .mapOrElse(shown -> shown.text().contains(address), false);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
@@ -61,7 +62,18 @@ class VirtualAddressTest {
   }
 
   private List<String> errorsIfTheAddressGives(Answer answer) {
-    FakeQueries hosts = (host, query) -> answer;
+    return errorsOfFreeAddress((host, query) -> answer);
+  }
+
+  private List<String> errorsIfSilentWithNeighbours(String table) {
+    return errorsOfFreeAddress(
+        (host, query) ->
+            query instanceof NodeQuery.Output
+                ? new Answer.Text(table)
+                : new Answer.Failure("Connect timed out", false));
+  }
+
+  private List<String> errorsOfFreeAddress(FakeQueries hosts) {
     PlanContext context = cluster.planContext();
     VirtualAddress address =
         new VirtualAddress(context, KubernetesCluster.of(context).orElseThrow());
@@ -104,6 +116,14 @@ class VirtualAddressTest {
         .containsExactly("E cp1 virtual-address: a machine answers at 10.77.0.10");
     cluster.facts("cp3").file(Keepalived.INSTANCES, "vrrp_instance groundwork_10.77.0.10 {");
     assertThat(errorsIfTheAddressGives(new Answer.Text("connected"))).isEmpty();
+  }
+
+  @Test
+  void anAddressThatAnswersOnlyArpIsRefused() {
+    assertThat(errorsIfSilentWithNeighbours("")).isEmpty();
+    assertThat(
+            errorsIfSilentWithNeighbours("10.77.0.10 dev eth1 lladdr 52:54:00:12:34:56 REACHABLE"))
+        .containsExactly("E cp1 virtual-address: a machine answers at 10.77.0.10");
   }
 
   @Test
