@@ -160,7 +160,11 @@ public final class KubeadmComponent
       @Override
       public void checkWork(NodeQueries nodeQueries, Findings findings) {
         KubernetesCluster.of(planContext)
-            .ifPresent(cluster -> NodeTaints.check(planContext, cluster, nodeQueries, findings));
+            .ifPresent(
+                cluster -> {
+                  NodeTaints.check(planContext, cluster, nodeQueries, findings);
+                  NodeSettings.checkKubelets(planContext, cluster, nodeQueries, findings);
+                });
       }
 
       @Override

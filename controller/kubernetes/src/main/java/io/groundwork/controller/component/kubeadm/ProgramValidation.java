@@ -5,9 +5,12 @@ import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.PodSubnet;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.value.Cidr;
 import io.groundwork.inventory.value.Version;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -23,10 +26,15 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
   private static final String OWN =
       "apiVersion|kind|cgroupDriver|staticPodPath|containerRuntimeEndpoint|clusterDomain|clusterCIDR"
           + "|advertise-address|secure-port|etcd-servers|service-cluster-ip-range|cluster-cidr"
-          + "|allocate-node-cidrs|encryption-provider-config-automatic-reload";
+          + "|allocate-node-cidrs|encryption-provider-config-automatic-reload"
+          + "|enable-bootstrap-token-auth";
+
+  /** A node's network also has its own address, that of the bridge, and a broadcast address. */
+  private static final int RESERVED_ADDRESSES = 3;
 
   void check(KubernetesClusterSettings cluster) {
     problems.check(host -> kubelet(KubeNode.settings(host)), "kubelet");
+    problems.check(host -> maxPods(cluster, host), "kubelet", "maxPods");
     problems.checkShared(names(cluster.proxy().keySet(), "\\w+"), "cluster", "proxy");
     for (ControlPlaneServer server : ControlPlaneServer.all(cluster)) {
       Consumer<@Nullable Violation> report =
@@ -50,6 +58,20 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
         : names(node.kubelet().keySet(), "\\w+");
   }
 
+  private static @Nullable Violation maxPods(KubernetesClusterSettings cluster, Host host) {
+    String wanted = String.valueOf(KubeNode.settings(host).kubelet().get("maxPods"));
+    Cidr pods = cluster.usesRoutes() ? PodSubnet.of(cluster, host) : null;
+    if (pods == null || !wanted.matches("\\d{1,9}")) {
+      return null;
+    }
+    long addresses = (1L << (Integer.SIZE - pods.prefix())) - RESERVED_ADDRESSES;
+    return Long.parseLong(wanted) <= addresses
+        ? null
+        : Violation.warning(
+            "maxPods is " + wanted + ", but a node has addresses for only " + addresses + " pods",
+            "lower it, or give a node a larger network in pods before it joins");
+  }
+
   private static @Nullable Violation names(Set<String> names, String form) {
     for (String name : names) {
       if (name.matches(OWN)) {
@@ -69,6 +91,11 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
     }
     if (name.equals("disable-admission-plugins") && value.contains("NodeRestriction")) {
       return new Violation("NodeRestriction keeps a node from changing others", "leave it enabled");
+    }
+    if (name.equals("anonymous-auth") && value.equalsIgnoreCase("false")) {
+      return new Violation(
+          "the API server's probes, and nodes that join, need anonymous-auth",
+          "remove it; docs/reference/kubernetes.md#limits-of-settings says how to limit it");
     }
     if (name.matches(ProgramSettings.FILE_ARGUMENT) && value.matches("[^/].*")) {
       return new Violation(value + " is not in files", "list it, or name its path on the nodes");

@@ -12,16 +12,21 @@ import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.KubernetesSettings;
 import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.Version;
 import java.io.IOException;
@@ -84,6 +89,38 @@ public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeN
     }
     String text = "restart with other settings, one node at a time: " + String.join(", ", programs);
     return tasks.isEmpty() ? Optional.empty() : Optional.of(Stage.maintenance(text, tasks));
+  }
+
+  /**
+   * Warns if the API server cannot ask a kubelet whose certificate depends on the settings. Such a
+   * node is ready all the same.
+   */
+  public static void checkKubelets(
+      PlanContext planContext,
+      KubernetesCluster cluster,
+      NodeQueries nodeQueries,
+      Findings findings) {
+    boolean isStrict =
+        cluster.settings().apiServer().arguments().containsKey("kubelet-certificate-authority");
+    List<Host> nodes =
+        cluster.members(planContext).stream()
+            .filter(node -> isStrict || node.settings().kubelet().containsKey("serverTLSBootstrap"))
+            .map(KubeNode::host)
+            .toList();
+    if (nodes.isEmpty() || !cluster.canBeAsked(planContext)) {
+      return;
+    }
+    Verdict logs =
+        new RestoreGates.LogsReadable(cluster.controlPlane().name(), nodes).check(nodeQueries);
+    if (!(logs instanceof Verdict.Pass)) {
+      findings.add(
+          Finding.warning(
+              null,
+              "kubelet-certificate",
+              "logs of pods cannot be read: " + logs.why(),
+              "kubectl exec fails, too, and with it backup and upgrades",
+              "With serverTLSBootstrap, approve each node's request: kubectl get csr, then kubectl certificate approve NAME. kubelet-certificate-authority needs that setting on all nodes."));
+    }
   }
 
   List<KubernetesSettings> due() {

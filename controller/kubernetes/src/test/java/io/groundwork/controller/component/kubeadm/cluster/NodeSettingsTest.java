@@ -3,12 +3,18 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.FactRequest.PrivateFile;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.KubernetesSettings;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.kubernetes.ProgramSettings;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.kubeadm.KubeadmComponent;
+import io.groundwork.controller.fixture.FakeQueries;
+import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Refusal;
@@ -124,11 +130,50 @@ class NodeSettingsTest {
       cluster/api_server | {files: [a/x, b/x]} | needs a name of its own
       cluster/api_server | {arguments: {audit-log-path: /var/log/a}} | audit-policy-file
       cluster/api_server | {arguments: {disable-admission-plugins: NodeRestriction}} | NodeRestriction
+      cluster/api_server | {arguments: {anonymous-auth: false}} | need anonymous-auth
+      cluster/api_server | {arguments: {enable-bootstrap-token-auth: false}} | decided by Groundwork
       """)
   void wrongSettingsAreRefusedBeforeAnyConnection(String name, String value, String problem) {
     set(name, value);
     assertThat(cluster.validate("kubeadm").messagesWithPlace())
         .anyMatch(each -> each.contains(problem));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"253, 0", "254, 1"})
+  void moreMaxPodsThanAddressesGetAWarning(int maxPods, int warnings) {
+    set("kubelet", "{maxPods: " + maxPods + "}");
+    assertThat(cluster.validate("kubeadm").messagesWithPlace())
+        .filteredOn(each -> each.contains("addresses for only 253 pods"))
+        .hasSize(warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      kubelet | {serverTLSBootstrap: true}
+      cluster/api_server | {arguments: {kubelet-certificate-authority: /etc/kubernetes/pki/ca.crt}}
+      """)
+  void aKubeletWithoutAnAcceptedCertificateGetsAWarning(String name, String value) {
+    Answer refusal = new Answer.Failure("remote error: tls: internal error", false);
+    assertThat(findingsIfLogsGive(refusal)).isEmpty();
+
+    set(name, value);
+
+    assertThat(findingsIfLogsGive(refusal)).singleElement().asString().contains("on w1", "tls");
+    assertThat(findingsIfLogsGive(new Answer.Text("a line"))).isEmpty();
+  }
+
+  private List<String> findingsIfLogsGive(Answer log) {
+    FakeQueries hosts =
+        (host, query) ->
+            query instanceof KubernetesQuery.Read
+                ? log
+                : new Answer.Text("w1\tRunning\tkube-proxy-a\tkube-proxy");
+    LiveChecks checks = new KubeadmComponent().liveChecks(cluster.planContext());
+    return FindingText.problems(Findings.of(findings -> checks.checkWork(hosts, findings)).all());
   }
 
   @Test
