@@ -162,7 +162,10 @@ final class NodeRequirements {
     List<Host> nodes = inventory.with(KubeNode.NAME);
     List<Host> planes = KubeNode.controlPlanes(inventory);
     List<RequiredPort> openings = new ArrayList<>();
-    openings.add(RequiredPort.tcp("kubelet's API", PreflightRules.KUBELET_PORT).from(planes));
+    KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
+    // An add-on such as metrics-server asks every kubelet, from the node that runs its pod.
+    List<Host> askers = cluster == null || cluster.manifests().isEmpty() ? planes : nodes;
+    openings.add(RequiredPort.tcp("kubelet's API", PreflightRules.KUBELET_PORT).from(askers));
     if (KubeNode.settings(host).controlPlane()) {
       openings.add(
           RequiredPort.tcp("Kubernetes' API server", KubernetesCluster.API_PORT)
@@ -172,12 +175,11 @@ final class NodeRequirements {
       openings.add(RequiredPort.tcp("etcd", 2379).through(2380).from(planes));
       openings.add(RequiredPort.tcp("kube-controller-manager", 10257).from(planes));
       openings.add(RequiredPort.tcp("kube-scheduler", 10259).from(planes));
-      KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
       if (cluster != null && cluster.virtualAddress()) {
         openings.add(RequiredPort.vrrp("keepalived").from(planes));
       }
     }
-    if (!KubeNode.settings(host).controlPlane() || KubeNode.settings(host).workloads()) {
+    if (KubeNode.settings(host).takesOrdinaryPods()) {
       openings.add(
           RequiredPort.tcp("NodePort services", 30000).through(32767).from(nodes).fromClients());
       openings.add(

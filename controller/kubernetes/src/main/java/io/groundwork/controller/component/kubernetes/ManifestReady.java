@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -97,7 +98,11 @@ record ManifestReady(
     String object = kind.replaceFirst(".* ", "") + " " + namespace + "/" + Column.NAME.text(row);
     boolean isJob = kind.equals("batch/v1 Job");
     if (isJob && hasCondition(row, "Failed")) {
-      String next = "read its log with kubectl, delete it, and install again";
+      // Another install would take a deleted Job for one that has expired.
+      String next =
+          "read its log with kubectl, and delete it. Then run on %s: kubectl --kubeconfig=%s apply %s %s -f %s"
+              .formatted(
+                  controlPlane, Kubectl.ADMIN, Kubectl.SERVER_SIDE, Kubectl.MANAGER, directory);
       return Optional.of(new Verdict.Never(object + " has failed; " + next));
     }
     boolean waits =

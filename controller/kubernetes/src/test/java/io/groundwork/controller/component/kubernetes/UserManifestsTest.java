@@ -115,6 +115,34 @@ class UserManifestsTest {
   }
 
   @Test
+  void aFailedJobNamesTheCommandThatCreatesItAgain() {
+    Gate gate = new ManifestReady("kubeadm", "cp1", "web", "/manifest-web", Instant.EPOCH, true);
+    String job = "batch/v1 Job|a|b||1||||||||[{\"status\":\"True\",\"type\":\"Failed\"}]";
+
+    Verdict verdict = gate.check((host, query) -> new Answer.Text(job.replace('|', '\t')));
+
+    assertThat(verdict).isInstanceOf(Verdict.Never.class);
+    assertThat(verdict.why())
+        .contains("Job a/b has failed", "run on cp1")
+        .endsWith("apply --server-side --field-manager=groundwork -f /manifest-web");
+  }
+
+  @Test
+  void theFirewallLetsWorkersAskKubeletsOnlyWithManifests() {
+    assertThat(askersOfAKubelet()).contains("cp1", "w1");
+    cluster.remove(SETTING);
+    assertThat(askersOfAKubelet()).containsExactly("cp1");
+  }
+
+  private List<String> askersOfAKubelet() {
+    return new KubeadmComponent()
+        .requirements(cluster.inventory(), cluster.host("cp1")).ports().stream()
+            .filter(port -> port.first() == 10250)
+            .flatMap(port -> port.hosts().stream())
+            .toList();
+  }
+
+  @Test
   void aManifestWithWaitFalseIsOnlyApplied() {
     List<Phase> phases = cluster.set(SETTING + "/web/wait", "false").phases("kubeadm");
     assertThat(objects(phases)).contains("objects manifest web");
