@@ -22,7 +22,7 @@ components:
     workloads: true                     # there are no workers
     kubelet: {maxPods: 150}
     registries:
-      registry.example.com: {user: robot, password: "${secret:registry}"}
+      registry.example.com: {user: robot, password: "${secret:registry}", test_image: "shop:1"}
     cluster:
       endpoint: "10.77.0.100:6443"      # a free address of the hosts' subnet
       virtual_address: true
