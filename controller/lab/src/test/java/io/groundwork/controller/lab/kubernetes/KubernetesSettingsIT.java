@@ -146,4 +146,14 @@ class KubernetesSettingsIT {
     assertThat(kubectl("get secret audited -o 'jsonpath={.data.a}'")).isEqualTo("Yg==");
     run("plan", changed()).expectExit(0);
   }
+
+  @Test
+  @Order(3)
+  void aKubeletThatWaitsForItsCertificateIsNamed() {
+    HostsYaml inventory =
+        changed().set("/hosts/node2/kubeadm", "{kubelet: {serverTLSBootstrap: true}}");
+
+    assertThat(run("install", inventory).expectExit(0).out())
+        .contains("kubelet-certificate", "on node2");
+  }
 }
