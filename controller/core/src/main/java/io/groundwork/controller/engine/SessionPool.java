@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
 public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable {
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
   private final Map<String, SessionException> lost = new ConcurrentHashMap<>();
+  private final Map<String, List<UnreadablePath>> unreadable = new ConcurrentHashMap<>();
   private final Set<String> reportedHosts = ConcurrentHashMap.newKeySet();
   private final Queue<CompletableFuture<Void>> dropped = new ConcurrentLinkedQueue<>();
   private final Connector connector;
@@ -174,6 +176,16 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
   /** Checks whether the run lacks a host because of its disk, and not of its connection. */
   public boolean hasDeadDisk(String host) {
     return lost.get(host) instanceof SessionException.DiskException;
+  }
+
+  /** Keeps the paths that the latest facts of a host could not read. */
+  public void noteUnreadable(String host, List<UnreadablePath> paths) {
+    unreadable.put(host, paths);
+  }
+
+  /** Checks whether a query about this directory would only fail or hang. */
+  public boolean isUnreadable(String host, String directory) {
+    return unreadable.getOrDefault(host, List.of()).stream().anyMatch(path -> path.isIn(directory));
   }
 
   /** Returns why the run lacks a host, if its machine is a copy of another one. */

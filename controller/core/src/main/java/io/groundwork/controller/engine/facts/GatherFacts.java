@@ -211,6 +211,7 @@ public final class GatherFacts {
   private Facts read(Session session, List<FactRequest<?>> requests) {
     Facts facts = session.gatherReadableFacts(requests);
     String host = session.host();
+    context.sessionPool().noteUnreadable(host, facts.unreadable());
     for (UnreadablePath each : facts.unreadable()) {
       boolean isTolerated =
           access.toleratesFailedDisks()

@@ -37,7 +37,10 @@ public record DamageSearch(RunContext context) {
   }
 
   Optional<FileDamage> of(String host, String unit) {
-    return FileDamage.find(host, unit, directories(host, unit), context.sessionPool());
+    List<String> directories = directories(host, unit);
+    return directories.stream().anyMatch(path -> context.sessionPool().isUnreadable(host, path))
+        ? Optional.empty()
+        : FileDamage.find(host, unit, directories, context.sessionPool());
   }
 
   /** Returns the error about a stopped voter that has lost a log. */
