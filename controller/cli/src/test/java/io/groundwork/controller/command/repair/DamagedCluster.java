@@ -243,8 +243,8 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     return result.ending();
   }
 
-  private Ending simulate(List<String> command) {
-
+  /** Runs a command whatever the known results, so that the scenario has its events. */
+  Ending simulate(List<String> command) {
     scenario.events.clear();
     scenario.forgetCancellation();
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
