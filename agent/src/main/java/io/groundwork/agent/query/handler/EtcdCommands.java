@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
@@ -74,7 +75,7 @@ record EtcdCommands(CommandRunner commands, String node, Duration limit) {
   Answer shrink(String name, String address) throws IOException {
     List<Member> all = members();
     List<Member> others = all.stream().filter(each -> !each.isOf(name, address)).toList();
-    if (2 * healthy(others).size() <= others.size()) {
+    if (!Quorum.of(others).isMajority(healthy(others).size())) {
       return new Answer.Failure("no healthy majority among " + describe(others), false);
     }
     for (Member each : all) {

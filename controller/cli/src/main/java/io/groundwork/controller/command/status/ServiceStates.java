@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.status;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.query.HostAnswer;
@@ -88,7 +89,7 @@ public final class ServiceStates {
         planContext.hostsWith(component).stream()
             .filter(host -> isServing(component, host.name()))
             .count();
-    return running > planContext.inventory().with(component).size() / 2;
+    return Quorum.of(planContext.inventory().with(component)).isMajority(running);
   }
 
   /** Returns whether all hosts were reached, and all their services run. */

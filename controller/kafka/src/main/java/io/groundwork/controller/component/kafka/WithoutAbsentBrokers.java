@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -39,7 +40,7 @@ final class WithoutAbsentBrokers {
             ? Controllers.hosts(planContext.inventory())
             : planContext.inventory().with(ZooKeeper.NAME);
     if (!brokers.isServing(planContext)
-        && 2 * voters.stream().filter(planContext::isUnreachable).count() >= voters.size()) {
+        && !Quorum.hasMajority(voters, host -> !planContext.isUnreachable(host))) {
       return "the hosts that answer are no majority of the quorum";
     }
     boolean isUpgrade =

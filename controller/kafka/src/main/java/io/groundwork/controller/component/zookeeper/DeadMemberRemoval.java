@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.zookeeper.MemberRemoval.MemberRemoved;
@@ -110,7 +111,7 @@ public record DeadMemberRemoval(Ensemble rest, Member gone, ServerLists lists) {
       Set<Integer> serve = new HashSet<>(list);
       serve.retainAll(left);
       int meanwhile = serve.size() - restarting;
-      int majority = list.size() / 2 + 1;
+      int majority = Quorum.of(list).majority();
       if (meanwhile < majority) {
         return "it is down, and "
             + (restarting == 0 ? "" : "while another member restarts with the shorter list, ")

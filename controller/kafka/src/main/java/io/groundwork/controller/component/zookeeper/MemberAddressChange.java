@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -42,7 +43,7 @@ record MemberAddressChange(PlanContext planContext, Ensemble ensemble) {
     }
     List<String> moved =
         ensemble.members().stream().filter(this::isMoved).map(Member::name).sorted().toList();
-    int most = (ensemble.members().size() - 1) / 2;
+    int most = Quorum.of(ensemble.members()).spare();
     if (moved.size() > most) {
       new HostCheck(findings, moved.get(0), "zookeeper-address")
           .error(

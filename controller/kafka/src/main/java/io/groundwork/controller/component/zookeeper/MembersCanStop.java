@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -85,13 +86,12 @@ record MembersCanStop(VotingViews votingViews, Set<String> stopping) implements 
     Verdict closed = null;
     for (Set<Integer> list : votingViews.ids()) {
       Set<Integer> left = common(list, others.keySet());
-      int majority = list.size() / 2 + 1;
+      int majority = Quorum.of(list).majority();
       if (left.size() >= majority) {
         String names = left.stream().map(others::get).collect(Collectors.joining(", "));
         proofs.add(
             "quorum of the others: " + names + " (" + left.size() + " of " + list.size() + ")");
-      } else if (VotingViews.hasNoSpareMember(list.size())
-          && votingViews.ensemble().accepts(losing.values())) {
+      } else if (Quorum.of(list).spare() == 0 && votingViews.ensemble().accepts(losing.values())) {
         proofs.add("no majority of the others, as accepted in zookeeper.unprotected");
       } else if (list.size() - common(list, losing.keySet()).size() < majority) {
         return never(list, losing);

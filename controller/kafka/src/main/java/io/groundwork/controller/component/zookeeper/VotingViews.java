@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
  * @param lists addresses by id; never empty
  */
 record VotingViews(Ensemble ensemble, Set<Map<Integer, String>> lists) {
-  private static final int MOST_WITHOUT_SPARE = 2;
 
   /** Returns the current lists, for members that stop without a change of the list. */
   static VotingViews now(PlanContext planContext, Ensemble ensemble) {
@@ -68,11 +67,6 @@ record VotingViews(Ensemble ensemble, Set<Map<Integer, String>> lists) {
         .mapToInt(Map::size)
         .min()
         .orElse(ensemble.members().size());
-  }
-
-  /** Checks whether a list of this size has no majority without one member. */
-  static boolean hasNoSpareMember(int members) {
-    return members <= MOST_WITHOUT_SPARE;
   }
 
   /** Returns the addresses of members that a list contains but the inventory does not, by id. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -44,7 +45,8 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
 
   @Override
   public List<Gate> repairGates() {
-    return List.of(new QuorumWithoutMember(host.name(), members, others, members / 2 + 1));
+    return List.of(
+        new QuorumWithoutMember(host.name(), members, others, new Quorum(members).majority()));
   }
 
   @Override
@@ -107,7 +109,7 @@ record ZooKeeperMemberRecovery(Host host, int members, List<Member> others)
       if (others.size() < members - 1) {
         return new Verdict.Never("the ids of the other members are unknown");
       }
-      int majority = members / 2 + 1;
+      int majority = new Quorum(members).majority();
       if (others.size() < majority) {
         return new Verdict.Never(
             members == 1

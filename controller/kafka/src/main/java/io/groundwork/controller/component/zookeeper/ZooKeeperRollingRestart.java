@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.zookeeper;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -58,7 +59,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
   @Override
   public List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
     int members = votingViews.fewest(hosts);
-    if (!VotingViews.hasNoSpareMember(members)) {
+    if (new Quorum(members).spare() > 0) {
       return List.of();
     }
     boolean accepted = votingViews.ensemble().accepts(hosts);
@@ -105,7 +106,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
     }
     for (String host : restarting) {
       Member member = votingViews.ensemble().memberOn(host);
-      boolean canCopy = !VotingViews.hasNoSpareMember(votingViews.fewest(List.of(host)));
+      boolean canCopy = new Quorum(votingViews.fewest(List.of(host))).spare() > 0;
       if (data(member).isBare() && !canCopy) {
         all.add(elsewhere(host));
       } else {
@@ -262,7 +263,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
       if (needsRecovery()) {
         return Advice.when(Premise.DATA_LOST, AdviceStep.run("recover"));
       }
-      return VotingViews.hasNoSpareMember(ensemble.members().size())
+      return Quorum.of(ensemble.members()).spare() == 0
           ? Advice.when(
               Premise.CLUSTER_GIVEN_UP,
               AdviceStep.run("reset", "--delete-data", planContext.inventory().cluster()),
@@ -279,7 +280,7 @@ record ZooKeeperRollingRestart(VotingViews votingViews, PlanContext planContext)
               .filter(each -> !MemberData.awaits(each.host(), planContext.facts(each.host())))
               .filter(each -> MemberData.of(each.host(), planContext.facts(each.host())).isBare())
               .count();
-      return named.size() - bare <= named.size() / 2
+      return !Quorum.of(named).isMajority(named.size() - bare)
           && named.stream()
               .anyMatch(
                   each -> MemberData.of(each.host(), planContext.facts(each.host())).remembers());

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kubeadm;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
@@ -80,13 +81,13 @@ public final class KubeadmComponent
   /** Without a majority, etcd takes no write, and a new control plane could found a cluster. */
   @Override
   public @Nullable String replacementBlockedBy(PlanContext planContext) {
-    List<Host> controlPlanes = KubeNode.controlPlanes(planContext.inventory());
-    long members =
-        controlPlanes.stream()
-            .filter(host -> planContext.facts().containsKey(host.name()))
-            .filter(host -> KubeNode.isMember(host, planContext.facts(host)))
-            .count();
-    return 2 * members > controlPlanes.size() ? null : "most control planes must be reached";
+    return Quorum.hasMajority(
+            KubeNode.controlPlanes(planContext.inventory()),
+            host ->
+                planContext.facts().containsKey(host.name())
+                    && KubeNode.isMember(host, planContext.facts(host)))
+        ? null
+        : "most control planes must be reached";
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.cluster;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.controller.component.NodeQueries;
@@ -142,7 +143,7 @@ public record Brokers(
         planContext.hostsWith(quorum).stream()
             .filter(host -> planContext.facts(host).isListening(quorum + ".service"))
             .count();
-    return members > 0 && running <= members / 2;
+    return members > 0 && !new Quorum(members).isMajority(running);
   }
 
   /** Checks whether the cluster has not stored anything yet: a first installation. */

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -61,7 +62,7 @@ public record AbsentControllers(Controllers controllers) {
   }
 
   private boolean hasMajority() {
-    return controllers.reachable().size() > controllers.all().size() / 2;
+    return Quorum.of(controllers.all()).isMajority(controllers.reachable().size());
   }
 
   private List<Controller> absent() {

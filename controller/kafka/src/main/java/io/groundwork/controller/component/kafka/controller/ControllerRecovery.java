@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
@@ -115,7 +116,7 @@ public record ControllerRecovery(Host host, @Nullable Controllers others, Metada
               .sorted()
               .toList();
       int voters = quorum.voters().size();
-      return left.size() >= voters / 2 + 1
+      return new Quorum(voters).isMajority(left.size())
           ? new Verdict.Pass(left + " of " + voters + " voters are a majority without it")
           : new Verdict.NotYet(
               "only " + left + " of " + voters + " voters have caught up, which is no majority");

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
@@ -98,7 +99,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     empty.stream()
         .filter(controller -> starting.contains(controller.name()) && hasRun(controller))
         .forEach(controller -> findings.add(dataLost(controller)));
-    if (controllers.all().size() <= 2) {
+    if (Quorum.of(controllers.all()).spare() == 0) {
       restarting.stream()
           .map(controllers::controllerOn)
           .filter(controller -> isEmpty(controller, format))
@@ -131,7 +132,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
             .filter(each -> !StorageFormat.isFormatted(planContext, each))
             .filter(each -> !each.process().isListening() && !awaitsDisk(each))
             .toList();
-    if (controllers.all().size() - empty.size() <= controllers.all().size() / 2) {
+    if (empty.size() > Quorum.of(controllers.all()).spare()) {
       return List.of(metadataLost(empty));
     }
     return Stream.concat(starting.stream(), restarting.stream())
@@ -173,7 +174,7 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
   private boolean lacksMajority(List<Controller> empty, StorageFormat format) {
     int lost = (int) empty.stream().filter(c -> hasRun(c) || format.hasFirst(c)).count();
     int present = controllers.all().size() - empty.size();
-    return !empty.isEmpty() && present < (present + lost) / 2 + 1;
+    return !empty.isEmpty() && !new Quorum(present + lost).isMajority(present);
   }
 
   /**
@@ -190,8 +191,8 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
       return false;
     }
     List<Integer> gone = empty.stream().map(Controller::id).toList();
-    long left = quorum.voters().stream().filter(voter -> !gone.contains(voter.id())).count();
-    return quorum.leader() >= 0 && left >= quorum.voters().size() / 2 + 1;
+    return quorum.leader() >= 0
+        && Quorum.hasMajority(quorum.voters(), voter -> !gone.contains(voter.id()));
   }
 
   private Finding metadataLost(List<Controller> empty) {

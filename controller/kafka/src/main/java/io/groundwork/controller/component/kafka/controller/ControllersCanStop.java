@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
 import io.groundwork.controller.component.NodeQueries;
@@ -58,7 +59,7 @@ public record ControllersCanStop(Controllers controllers, Set<String> stopping, 
   private Verdict evaluate(Answer.Quorum quorum, List<Controller> serving, Set<Integer> silent) {
     Set<Integer> leaving = serving.stream().map(Controller::id).collect(Collectors.toSet());
     int voters = quorum.voters().size();
-    int majority = voters / 2 + 1;
+    int majority = new Quorum(voters).majority();
     Set<Integer> left = new TreeSet<>();
     Set<Integer> behind = new TreeSet<>();
     for (QuorumMember voter : quorum.voters()) {
@@ -85,7 +86,7 @@ public record ControllersCanStop(Controllers controllers, Set<String> stopping, 
     if (!joining.isEmpty()) {
       return new Verdict.NotYet("the controllers " + joining + " are not voters yet");
     }
-    if (voters <= 2 && restarts) {
+    if (new Quorum(voters).spare() == 0 && restarts) {
       return behind.isEmpty()
           ? new Verdict.Pass("no majority without it: the metadata stand still while it restarts")
           : new Verdict.NotYet("the controllers " + behind + " have not caught up");

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.controller;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Findings;
@@ -104,7 +105,9 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
         lost.add(each.name() + " " + former + " (now " + each.address() + ")");
       }
     }
-    if (voters - lost.size() >= voters / 2) {
+    // The candidate has its own vote, whatever its address.
+    int needed = new Quorum(voters).majority() - 1;
+    if (voters - lost.size() >= needed) {
       return true;
     }
     refuse(
@@ -113,7 +116,7 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
             + String.join(", ", lost),
         "controllers look for each other at the stored addresses, so none could become active",
         "Give "
-            + voters / 2
+            + needed
             + " of them the stored address and port again, on the machine and in the inventory, and run install: the cluster then stores the new addresses of the others. Then change the rest, and run install again.");
     return false;
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.recovery;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.Part;
@@ -86,7 +87,7 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
   public boolean hasLeader(NodeQueries nodeQueries) {
     long running =
         controllers.reachable().stream().filter(each -> each.process().isListening()).count();
-    return running > controllers.all().size() / 2
+    return Quorum.of(controllers.all()).isMajority(running)
         && controllers.quorum(nodeQueries).matches(each -> each.leader() >= 0);
   }
 

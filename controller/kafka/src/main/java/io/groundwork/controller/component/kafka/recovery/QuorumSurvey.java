@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.recovery;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.resource.FilesSetAside;
@@ -78,7 +79,7 @@ public record QuorumSurvey(MetadataQuorum quorum, List<SurvivingCopy> copies) {
   }
 
   public boolean isMajority(Collection<?> members) {
-    return members.size() > voters().size() / 2;
+    return Quorum.of(voters()).isMajority(members.size());
   }
 
   /** Returns the voters that get the newest copy in place of what they have. */

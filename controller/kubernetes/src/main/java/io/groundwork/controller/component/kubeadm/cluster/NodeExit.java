@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.ConditionalCommand;
 import io.groundwork.agent.resource.EtcdDataSetAside;
@@ -75,7 +76,8 @@ public record NodeExit(PlanContext all, PlanContext rest, Host host) {
     if (KubeNode.settings(host).controlPlane()) {
       ControlPlaneReplacement replacement = ControlPlaneReplacement.of(rest, host);
       // A member that is gone still counts until etcd has agreed to its removal.
-      if (2 * replacement.others().size() <= cluster.controlPlanes().size() + (isGone ? 1 : 0)) {
+      Quorum etcd = new Quorum(cluster.controlPlanes().size() + (isGone ? 1 : 0));
+      if (!etcd.isMajority(replacement.others().size())) {
         return MemberExit.refuse(
             host,
             "etcd has no majority without it",
