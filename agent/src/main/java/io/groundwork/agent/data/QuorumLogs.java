@@ -32,6 +32,9 @@ public record QuorumLogs(String unit) {
   /** The units that can vote: ZooKeeper, and a broker that is a controller, too. */
   public static final Set<String> UNITS = Set.of(ZOOKEEPER, OffsetsAtStop.UNIT);
 
+  /** The units that go on without a log that is deleted while they run. */
+  public static final Set<String> CHECKED_WHILE_RUNNING = Set.of(ZOOKEEPER);
+
   private static final Pattern STARTED = Pattern.compile("#started (\\S+)");
   private static final Pattern DELETED =
       Pattern.compile(".*/version-2/(log\\.[0-9a-f]{1,15}) \\(deleted\\)");

@@ -65,11 +65,11 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
    */
   public static Optional<Finding> lostWhileRunning(
       String host,
+      String unit,
       boolean isNeeded,
       Level ifUnchecked,
       List<String> directories,
       NodeQueries nodeQueries) {
-    String unit = QuorumLogs.ZOOKEEPER;
     DamagedFiles.Query query =
         query(unit, directories, DamagedFiles.Occasion.LOG_LOST_WHILE_RUNNING);
     var result = nodeQueries.ask(host, query);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.inventory.Host;
@@ -7,6 +8,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +32,24 @@ public interface MemberComponent extends ClusteredComponent {
     return Prerequisites.ofUnits(schema().name() + ".service");
   }
 
-  /** Checks whether a cluster has one or three members, however many machines there are. */
+  /**
+   * Checks whether the component exists to be a quorum, which starts before the others. Only {@link
+   * #voters} says who counts for a majority.
+   */
   boolean isQuorum();
 
   /** Returns the hosts whose members form a quorum; none if the component has no quorum. */
   default List<Host> voters(Inventory inventory) {
     return isQuorum() ? inventory.with(schema().name()) : List.of();
+  }
+
+  /** Checks whether the cluster can serve with only those of its members that pass a test. */
+  default boolean servesWith(Inventory inventory, Predicate<Host> runs) {
+    List<Host> voters = voters(inventory);
+    return isDispensable()
+        || (voters.isEmpty()
+            ? inventory.with(schema().name()).stream().anyMatch(runs)
+            : Quorum.hasMajority(voters, runs));
   }
 
   /** Returns the line that names the service's key; null if it gets no keys. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.engine;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
@@ -152,6 +153,18 @@ public record RunContext(
 
   public <T> List<T> components(Class<T> type) {
     return components().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Returns a collector that marks the findings which install mends by itself. */
+  public Findings newFindings() {
+    Inventory inventory = runInputs.inventory();
+    return new Findings(
+        (name, check) -> {
+          Host host = inventory.hosts().get(name);
+          return host != null
+              && components(host).stream()
+                  .anyMatch(each -> each.requirements(inventory, host).isFixed(check));
+        });
   }
 
   public boolean isSelected(Component component) {

@@ -6,8 +6,8 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
-import io.groundwork.controller.engine.review.LostQuorums;
-import io.groundwork.controller.engine.review.StoppedMembers;
+import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
@@ -32,18 +32,19 @@ record OtherMembers(RunContext context, PlanContext hosts, String rebuilt) {
       return;
     }
     context.report(ifRefused);
-    context.stopAtError(List.copyOf(new LostQuorums(context, hosts).findings().values()));
+    MemberReader members = new MemberReader(context, hosts);
+    context.stopAtError(List.copyOf(members.lostQuorums().values()));
     // The quorum may need the host's own member, if that has its data.
     List<AdviceStep> steps =
         new ArrayList<>(
-            new StoppedMembers(context, hosts)
-                .starts(
-                    (component, host) ->
-                        component.isQuorum()
-                            || (component instanceof KafkaComponent && !host.equals(rebuilt))));
+            NextCommand.starts(
+                members.all(),
+                (component, host) ->
+                    component.isQuorum()
+                        || (component instanceof KafkaComponent && !host.equals(rebuilt))));
     String why = "the cluster cannot do without this host now, see the closed gates above";
     if (steps.isEmpty()) {
-      context.report(new StoppedMembers(context, hosts).damageBesides(rebuilt));
+      context.report(NextCommand.repairsBesides(members.all(), rebuilt));
       throw context.refuse(
           rebuilt,
           "not rebuilt",

@@ -15,10 +15,10 @@ import io.groundwork.controller.engine.apply.PendingStages;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.facts.UnreadableParts;
+import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.engine.review.LostQuorums;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;
@@ -95,7 +95,8 @@ public final class RebuildOperation implements Operation {
       Set<String> absent = new TreeSet<>(rest.unreachable());
       absent.add(name);
       PlanContext whole = new PlanContext(all, facts, rest.archives(), absent);
-      List<Event.Finding> lost = List.copyOf(new LostQuorums(context, whole).findings().values());
+      List<Event.Finding> lost =
+          List.copyOf(new MemberReader(context, whole).lostQuorums().values());
       // The command that these refusals name must be able to log in.
       if ((together.isPresent() || !lost.isEmpty()) && !options.dryRun()) {
         accept(context, host, fresh.get());

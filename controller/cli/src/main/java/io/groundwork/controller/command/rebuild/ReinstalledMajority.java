@@ -1,7 +1,7 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
@@ -31,18 +31,20 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
   Optional<Event.Failed> refusal() {
     Inventory all = context.runInputs().inventory();
     InstalledCluster installed = InstalledCluster.of(PlanContext.ofReached(all, rest.facts()));
-    for (Component component : context.components()) {
+    for (MemberComponent component : context.components(MemberComponent.class)) {
       String name = component.schema().name();
-      if (!(component instanceof MemberComponent member) || !member.isQuorum() || !host.has(name)) {
+      List<Host> voters = component.voters(all);
+      if (voters.stream().noneMatch(each -> each.name().equals(host.name()))) {
         continue;
       }
       List<Host> others =
-          all.with(name).stream()
+          voters.stream()
               .filter(each -> !each.name().equals(host.name()))
               .filter(each -> installed.host(each).has(name))
               .toList();
       List<Host> reinstalled = others.stream().filter(each -> isReinstalled(each, name)).toList();
-      if (!reinstalled.isEmpty() && others.size() - reinstalled.size() <= (others.size() + 1) / 2) {
+      if (!reinstalled.isEmpty()
+          && !new Quorum(others.size() + 1).isMajority(others.size() - reinstalled.size())) {
         return Optional.of(refusal(name, reinstalled));
       }
     }

@@ -17,7 +17,9 @@ import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
-import io.groundwork.controller.engine.review.StoppedMembers;
+import io.groundwork.controller.engine.members.ComponentMembers;
+import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
@@ -97,6 +99,10 @@ record ClusterLosses(
     }
   }
 
+  private List<ComponentMembers> members() {
+    return new MemberReader(context, hosts).all();
+  }
+
   private Stream<CopyHolder> lostMembers() {
     return lost.stream()
         .flatMap(survey -> survey.quorum().members().stream())
@@ -121,7 +127,11 @@ record ClusterLosses(
 
   /** Returns the hosts that lack more than the metadata of a lost quorum. */
   Set<String> hostsToRebuild() {
-    Set<String> all = new StoppedMembers(context, hosts).hostsNeedingRebuild(target().components());
+    Set<String> all =
+        NextCommand.rebuilds(
+            members().stream()
+                .filter(each -> !target().components().contains(each.name()))
+                .toList());
     hosts.hostsWith(Broker.NAME).stream()
         .filter(host -> !new InstalledMachine(hosts.facts(host)).hasStarted(Broker.UNIT))
         .forEach(host -> all.add(host.name()));
@@ -149,19 +159,19 @@ record ClusterLosses(
     if (surveys.isEmpty()) {
       return Optional.empty();
     }
-    StoppedMembers stopped = new StoppedMembers(context, hosts);
-    Set<String> damaged = stopped.hostsNeedingRebuild(Set.of());
+    List<ComponentMembers> members = members();
+    Set<String> damaged = NextCommand.rebuilds(members);
     for (QuorumSurvey survey : surveys) {
       survey.ofVoters().stream()
           .filter(each -> !survey.intact().contains(each))
           .forEach(each -> damaged.add(each.holder().name()));
     }
     List<AdviceStep> steps =
-        new ArrayList<>(stopped.starts((component, host) -> !damaged.contains(host)));
+        new ArrayList<>(NextCommand.starts(members, (component, host) -> !damaged.contains(host)));
     Set<String> outdated = outdatedBrokers(hosts);
     boolean areAllStarted =
-        stopped
-            .starts(
+        NextCommand.starts(
+                members,
                 (component, host) ->
                     !damaged.contains(host) && (component.isQuorum() || !outdated.contains(host)))
             .isEmpty();
@@ -200,7 +210,7 @@ record ClusterLosses(
   boolean isDownBetweenStages() {
     return hosts.inventory().keepsStages()
         && !(hostsToRebuild().isEmpty()
-            && new StoppedMembers(context, hosts).starts((component, host) -> true).isEmpty());
+            && NextCommand.starts(members(), (component, host) -> true).isEmpty());
   }
 
   /** Call it after the review, which says so if only the id of a member is unknown. */

@@ -21,13 +21,15 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.gate.LiveVerification;
+import io.groundwork.controller.engine.members.ComponentMembers;
+import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange.OfServices;
-import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
@@ -118,13 +120,13 @@ record ClusterReturn(
 
   /** Starts the brokers that have all their partitions, also on new systems. Returns the facts. */
   private PlanContext startWholeBrokers(PlanContext hosts) {
-    StoppedMembers stopped = new StoppedMembers(context, hosts);
+    MemberReader members = new MemberReader(context, hosts);
     Set<String> names =
         hosts.hostsWith(Broker.NAME).stream()
             .filter(new ControllerOnly(hosts)::isWhole)
             .filter(host -> !hosts.facts(host).isListening(Broker.UNIT))
             .map(Host::name)
-            .filter(name -> !stopped.isDamaged(name, Broker.NAME))
+            .filter(name -> !members.isDamaged(name, Broker.NAME))
             .collect(Collectors.toSet());
     MemberPhases phases =
         new MemberPhases(context, hosts, names, Set.of(Broker.NAME), marks.toRebuild());
@@ -155,10 +157,10 @@ record ClusterReturn(
 
   /** Returns the facts afterwards. */
   private PlanContext startIntact(PlanContext hosts, UnaryOperator<PhaseList> selection) {
-    StoppedMembers stopped = new StoppedMembers(context, hosts);
+    List<ComponentMembers> members = new MemberReader(context, hosts).all();
     Set<String> intact = new TreeSet<>(hosts.facts().keySet());
-    intact.removeAll(stopped.hostsNeedingRebuild(Set.of()));
-    if (stopped.starts((component, host) -> intact.contains(host)).isEmpty()) {
+    intact.removeAll(NextCommand.rebuilds(members));
+    if (NextCommand.starts(members, (component, host) -> intact.contains(host)).isEmpty()) {
       return hosts;
     }
     ChangeReview review =

@@ -13,7 +13,8 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.gate.GateRunner;
-import io.groundwork.controller.engine.review.StoppedMembers;
+import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostReachability;
@@ -73,7 +74,8 @@ public record HostGoneCheck(
     try {
       pass(parting(), done, "Fix this, then run the command again.");
     } catch (RunAbortedException e) {
-      context.report(new StoppedMembers(context, planContext).damageBesides(host.name()));
+      context.report(
+          NextCommand.repairsBesides(new MemberReader(context, planContext).all(), host.name()));
       throw e;
     }
   }

@@ -18,8 +18,8 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.gate.GateRunner;
+import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.engine.review.IntendedChange;
-import io.groundwork.controller.engine.review.StoppedMembers;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -108,7 +108,7 @@ final class LiveHost implements LeavingHost {
         throw RemoveOperation.unknown("ZooKeeper members");
       }
       memberRemoval = MemberRemoval.of(planContext, hostRemoval.name());
-      if (new StoppedMembers(context, planContext)
+      if (new MemberReader(context, planContext)
           .isDamaged(hostRemoval.name(), HostRemoval.ZOOKEEPER)) {
         damagedMember =
             DeadMemberRemoval.of(others.planContext(), withId(HostRemoval.ZOOKEEPER)).orElseThrow();

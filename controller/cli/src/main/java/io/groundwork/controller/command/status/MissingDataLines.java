@@ -3,7 +3,7 @@ package io.groundwork.controller.command.status;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
-import io.groundwork.controller.engine.review.LostQuorums;
+import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.StatusLine;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class MissingDataLines {
     List<StatusLine> lines = new ArrayList<>();
     BiConsumer<String, Finding> show =
         (component, found) -> lines.add(StatusLine.of(component, found));
-    Map<String, Finding> quorums = new LostQuorums(context, planContext).findings();
+    Map<String, Finding> quorums = new MemberReader(context, planContext).lostQuorums();
     quorums.forEach(show);
     MissingData missing = new MissingData(context, planContext);
     missing

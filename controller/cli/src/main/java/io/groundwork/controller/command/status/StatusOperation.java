@@ -8,8 +8,8 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.DescribedArchives;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
-import io.groundwork.controller.engine.review.AbsentQuorums;
-import io.groundwork.controller.engine.review.LostQuorums;
+import io.groundwork.controller.engine.members.AbsentQuorums;
+import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.StatusLine;
 import io.groundwork.controller.report.console.ClusterPicture;
@@ -69,7 +69,7 @@ public final class StatusOperation implements Operation {
     var results = executor.start(() -> ask(context, planContext, reader));
     var clients = executor.start(() -> ClientAccess.lines(context, planContext));
     // Only a finding carries its advice as a value.
-    context.report(List.copyOf(new LostQuorums(context, planContext).findings().values()));
+    context.report(List.copyOf(new MemberReader(context, planContext).lostQuorums().values()));
     new AbsentQuorums(context, planContext)
         .find()
         .filter(

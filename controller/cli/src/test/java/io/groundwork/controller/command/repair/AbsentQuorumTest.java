@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.engine.facts.Preflight;
-import io.groundwork.controller.engine.review.AbsentQuorums;
+import io.groundwork.controller.engine.members.AbsentQuorums;
 import io.groundwork.controller.fixture.Damage;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event;

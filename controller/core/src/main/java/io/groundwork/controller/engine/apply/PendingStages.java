@@ -111,7 +111,7 @@ public record PendingStages(RunContext context, PlanContext planContext) {
                     PENDING.what(),
                     PENDING.why(),
                     PENDING.next()
-                        + " If a member has lost its data during a change of TLS, of dynamic_reconfig or of ZooKeeper's members, run groundwork recover.")
+                        + " If a member has lost its data during a change of TLS, or of a quorum's members or their mode, run groundwork recover.")
                 .failure(null));
       }
       if (!new GateRunner(context).findClosedGates(List.of(gate)).isEmpty()) {

@@ -4,10 +4,13 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
@@ -88,14 +91,18 @@ public final class UnreadableParts {
   }
 
   /**
-   * Returns how many members of a component may be left down, besides these and the unreachable.
+   * Checks a component against the facts of the machines. It leaves out the findings about these
+   * parts, which may take an unreadable path for a missing one.
    */
-  public int spareMembers(MemberComponent component) {
+  public List<Finding> preflight(Component component) {
     String name = component.schema().name();
-    long usable =
-        hosts.hostsWith(name).stream().filter(host -> !on(host.name()).contains(name)).count();
-    int needed = component.isQuorum() ? hosts.inventory().with(name).size() / 2 + 1 : 1;
-    return (int) usable - (component.isDispensable() ? 0 : needed);
+    Findings findings = context.newFindings();
+    if (!hosts.hostsWith(name).isEmpty()) {
+      component.preflight(hosts, findings);
+    }
+    return findings.all().stream()
+        .filter(each -> each.host() == null || !on(each.host()).contains(name))
+        .toList();
   }
 
   /**
@@ -108,8 +115,13 @@ public final class UnreadableParts {
         .allMatch(
             each ->
                 each instanceof MemberComponent member
-                    ? spareMembers(member) >= 0
+                    ? member.servesWith(hosts.inventory(), host -> isReadable(host, member))
                     : !(each instanceof ClusteredComponent));
+  }
+
+  private boolean isReadable(Host host, Component component) {
+    return hosts.facts().containsKey(host.name())
+        && !on(host.name()).contains(component.schema().name());
   }
 
   /** Ends the sessions of their hosts, and returns the names. The failures have been reported. */

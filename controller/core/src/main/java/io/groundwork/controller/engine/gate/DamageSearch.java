@@ -1,6 +1,7 @@
 package io.groundwork.controller.engine.gate;
 
 import io.groundwork.agent.data.DataDirectory;
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.data.QuorumLogs;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
@@ -52,13 +53,13 @@ public record DamageSearch(RunContext context) {
         : Optional.empty();
   }
 
-  /** Returns the error about a running ZooKeeper member that has lost a log, or may have. */
+  /** Returns the error about a running voter that has lost a log, or may have. */
   public Optional<Finding> ofRunning(PlanContext hosts, String host, String unit) {
     return ofRunning(hosts, host, unit, Level.ERROR);
   }
 
   Optional<Finding> ofRunning(PlanContext hosts, String host, String unit, Level ifUnchecked) {
-    if (!unit.equals(QuorumLogs.ZOOKEEPER)
+    if (!QuorumLogs.CHECKED_WHILE_RUNNING.contains(unit)
         || !hosts.facts().getOrDefault(host, Facts.NONE).isListening(unit)) {
       return Optional.empty();
     }
@@ -67,7 +68,8 @@ public record DamageSearch(RunContext context) {
         ? Optional.empty()
         : FileDamage.lostWhileRunning(
             host,
-            !hasMajority(hosts, other -> !other.equals(host)),
+            unit,
+            !hasMajority(hosts, unit, other -> !other.equals(host)),
             ifUnchecked,
             directories,
             context.sessionPool());
@@ -84,20 +86,18 @@ public record DamageSearch(RunContext context) {
         host ->
             !readableDirectories(hosts, host, unit).isEmpty()
                 && ofRunning(hosts, host, unit).isEmpty();
-    return !lost.isEmpty() && hasMajority(hosts, isIntact)
+    return !lost.isEmpty() && hasMajority(hosts, unit, isIntact)
         ? lost.stream().map(each -> each.withLevel(Level.WARNING)).toList()
         : lost;
   }
 
-  /** Checks whether the running ZooKeeper members that pass a test are a majority. */
-  private static boolean hasMajority(PlanContext hosts, Predicate<String> counts) {
-    String role = role(QuorumLogs.ZOOKEEPER);
-    long running =
-        hosts.hostsWith(role).stream()
-            .filter(host -> hosts.facts(host).isListening(QuorumLogs.ZOOKEEPER))
-            .filter(host -> counts.test(host.name()))
-            .count();
-    return running > hosts.inventory().with(role).size() / 2;
+  /** Checks whether the running members that pass a test are a majority. */
+  private static boolean hasMajority(PlanContext hosts, String unit, Predicate<String> counts) {
+    return Quorum.hasMajority(
+        hosts.inventory().with(role(unit)),
+        host ->
+            hosts.facts().getOrDefault(host.name(), Facts.NONE).isListening(unit)
+                && counts.test(host.name()));
   }
 
   /** A repair starts a member beside the dead disk of another one, so only its own paths count. */

@@ -6,6 +6,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.RunAbortedException;
@@ -141,7 +142,7 @@ public final class ChangeReview {
     RepairScope repair =
         command.mayRepair()
             ? new RepairScope(
-                new StoppedMembers(context.withInventory(hosts.inventory()), hosts),
+                new MemberReader(context.withInventory(hosts.inventory()), hosts),
                 command,
                 target,
                 decisions)

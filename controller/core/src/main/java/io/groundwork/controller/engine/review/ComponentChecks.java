@@ -20,7 +20,6 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
-import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -52,24 +51,10 @@ public record ComponentChecks(RunContext context) {
 
   /** Checks the inventory against the facts of the machines. */
   List<Finding> requirements(PlanContext hosts) {
+    UnreadableParts parts = new UnreadableParts(context, hosts);
     return context.components().stream()
         .sorted(Comparator.comparing(Component::plansOthers))
-        .flatMap(each -> requirements(hosts, each).stream())
-        .toList();
-  }
-
-  List<Finding> requirements(PlanContext hosts, Component component) {
-    Findings findings = new Findings(this::isFixedByInstall);
-    if (!hosts.hostsWith(component.schema().name()).isEmpty()) {
-      component.preflight(hosts, findings);
-    }
-    // Such a finding may take an unreadable path for a missing one.
-    UnreadableParts unreadable = new UnreadableParts(context, hosts);
-    return findings.all().stream()
-        .filter(
-            each ->
-                each.host() == null
-                    || !unreadable.on(each.host()).contains(component.schema().name()))
+        .flatMap(each -> parts.preflight(each).stream())
         .toList();
   }
 
@@ -144,7 +129,7 @@ public record ComponentChecks(RunContext context) {
     if (obstacle != null) {
       return List.of(obstacle);
     }
-    List<Finding> stopped = new OmittedQuorums(context, plan).findings();
+    List<Finding> stopped = new QuorumChecks(context, plan.planContext()).omitted(plan);
     if (!stopped.isEmpty()) {
       return stopped;
     }
@@ -210,7 +195,7 @@ public record ComponentChecks(RunContext context) {
   public List<Finding> conditions(PlanContext hosts, boolean measuresDisks, boolean canPlan) {
     NodeConditions conditions =
         new GatherConditions(context, measuresDisks).gatherConditions(hosts);
-    Findings findings = new Findings(this::isFixedByInstall);
+    Findings findings = context.newFindings();
     PreflightChecks.check(hosts, conditions, context.components(), findings);
     inScope(run(new SupplyChecks(context, hosts, canPlan).all(conditions))).forEach(findings::add);
     return findings.all();
@@ -248,13 +233,5 @@ public record ComponentChecks(RunContext context) {
         .filter(finding -> context.isInScope(finding.host()))
         .distinct()
         .toList();
-  }
-
-  private boolean isFixedByInstall(String name, String check) {
-    Inventory inventory = context.runInputs().inventory();
-    Host host = inventory.hosts().get(name);
-    return host != null
-        && context.components(host).stream()
-            .anyMatch(c -> c.requirements(inventory, host).isFixed(check));
   }
 }

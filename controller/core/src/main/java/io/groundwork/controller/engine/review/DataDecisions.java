@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.controller.engine.facts.MissingData.GoneDirectory;
 import java.util.Set;
 
 /**
@@ -10,4 +11,8 @@ import java.util.Set;
  */
 public record DataDecisions(Set<String> lost, Set<String> moved) {
   public static final DataDecisions NONE = new DataDecisions(Set.of(), Set.of());
+
+  boolean names(GoneDirectory directory) {
+    return lost.contains(directory.name()) || moved.contains(directory.name());
+  }
 }

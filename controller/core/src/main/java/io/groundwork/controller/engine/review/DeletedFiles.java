@@ -41,7 +41,7 @@ final class DeletedFiles {
                     + String.join(", ", paths.subList(0, Math.min(NAMED, paths.size())))
                     + more,
                 "these files were added or changed by others, and their directory is unpacked again",
-                "Keep what you need elsewhere. A jar for Kafka belongs into kafka.plugins.");
+                "Keep what you need elsewhere. A jar belongs into its component's setting plugins.");
       }
     }
     return findings.all();

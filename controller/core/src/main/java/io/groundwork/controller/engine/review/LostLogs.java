@@ -50,20 +50,27 @@ record LostLogs(RunContext context, IntendedChange change) {
     return Stream.ofNullable(change.outage())
         .filter(outage -> outage.kind().isTemporary())
         .flatMap(outage -> outage.hosts().stream())
-        .flatMap(host -> ofRunning(change.plan().planContext(), host.name()));
+        .flatMap(
+            host ->
+                QuorumLogs.CHECKED_WHILE_RUNNING.stream()
+                    .flatMap(unit -> ofRunning(change.plan().planContext(), host.name(), unit)));
   }
 
   /** A leader restarts before it is removed, and votes until the others have restarted. */
   private Stream<Finding> ofLeaving() {
-    return Stream.ofNullable(change.removal())
-        .filter(removal -> removal.components().contains("zookeeper"))
-        .flatMap(
-            removal ->
-                removal.hosts().stream().flatMap(host -> ofRunning(removal.planContext(), host)));
+    IntendedChange.Removal removal = change.removal();
+    return removal == null
+        ? Stream.empty()
+        : removal.components().stream()
+            .flatMap(
+                name ->
+                    removal.hosts().stream()
+                        .flatMap(
+                            host -> ofRunning(removal.planContext(), host, name + ".service")));
   }
 
-  private Stream<Finding> ofRunning(PlanContext hosts, String host) {
-    return search(hosts).ofRunning(hosts, host, QuorumLogs.ZOOKEEPER).stream();
+  private Stream<Finding> ofRunning(PlanContext hosts, String host, String unit) {
+    return search(hosts).ofRunning(hosts, host, unit).stream();
   }
 
   private DamageSearch search(PlanContext hosts) {

@@ -1,11 +1,12 @@
 package io.groundwork.controller.engine.review;
 
-import io.groundwork.controller.component.FileDamage;
-import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext.ClusterMember;
-import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.MissingData;
+import io.groundwork.controller.engine.members.ComponentMembers;
+import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.MemberReading;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -26,18 +27,6 @@ import java.util.Set;
  * stop the run.
  */
 final class RepairScope {
-  /** These concern one machine alone. A wrong id or cluster may be blamed on the other host. */
-  private static final Set<String> DISK_CHECKS =
-      Set.of(
-          PathFileSystem.DATA_PLACE,
-          FileDamage.CHECK,
-          "data-disk",
-          "data-owner",
-          "log-dirs",
-          "space",
-          "inodes",
-          "writable");
-
   private final ChangingCommand command;
   private final Target target;
   private final boolean hasUnreadablePaths;
@@ -53,30 +42,26 @@ final class RepairScope {
   private final Map<Finding, Level> causes = new LinkedHashMap<>();
 
   RepairScope(
-      StoppedMembers members, ChangingCommand command, Target target, DataDecisions decisions) {
+      MemberReader reader, ChangingCommand command, Target target, DataDecisions decisions) {
     this.command = command;
     this.target = target;
-    leftDown.addAll(members.unreadable().all());
+    leftDown.addAll(reader.unreadable());
     hasUnreadablePaths = !leftDown.isEmpty();
-    for (MemberComponent component : members.components()) {
-      List<StoppedMembers.Stopped> stopped = members.of(component);
-      List<Finding> diskErrors = members.diskErrors(component);
+    for (ComponentMembers members : reader.all()) {
+      List<MemberReading> stopped = members.down();
+      List<Finding> diskErrors = reader.diskErrors(members.component());
       ofMembers.addAll(diskErrors);
-      List<StoppedMembers.Stopped> down =
+      List<MemberReading> down =
           stopped.stream().filter(each -> staysDown(each, decisions)).toList();
-      Set<ClusterMember> away = new HashSet<>();
-      down.forEach(each -> away.add(each.member()));
-      if (command.removesHost() && !component.isQuorum()) {
+      Set<String> away = new HashSet<>();
+      down.forEach(each -> away.add(each.host()));
+      if (command.removesHost() && !members.component().isQuorum()) {
         // One that still runs on a bad disk must not get the work of the member that leaves.
-        diskErrors.forEach(
-            each ->
-                away.add(
-                    new ClusterMember(
-                        Objects.requireNonNull(each.host()), component.schema().name())));
+        diskErrors.forEach(each -> away.add(Objects.requireNonNull(each.host())));
       }
-      if (away.size() <= members.unreadable().spareMembers(component)) {
-        leftDown.addAll(away);
-        down.forEach(each -> explain(each, each.damage(decisions)));
+      if (members.canSpare(away)) {
+        away.forEach(host -> leftDown.add(new ClusterMember(host, members.name())));
+        down.forEach(each -> explain(each, each.damage(decisions::names)));
       }
       stopped.stream()
           .filter(each -> isTarget(each.member()) && !leftDown.contains(each.member()))
@@ -84,17 +69,15 @@ final class RepairScope {
     }
   }
 
-  static boolean isDiskError(Finding finding) {
-    return finding.level() == Level.ERROR && DISK_CHECKS.contains(finding.check());
-  }
-
-  private boolean staysDown(StoppedMembers.Stopped stopped, DataDecisions decisions) {
+  private boolean staysDown(MemberReading stopped, DataDecisions decisions) {
     if (!isTarget(stopped.member())) {
       return true;
     }
     return command != ChangingCommand.REBUILD
         && command != ChangingCommand.RECOVER
-        && (stopped.hasRun() ? !stopped.damage(decisions).isEmpty() : !command.appliesInventory());
+        && (stopped.hasRun()
+            ? !stopped.damage(decisions::names).isEmpty()
+            : !command.appliesInventory());
   }
 
   private boolean isTarget(ClusterMember member) {
@@ -102,8 +85,8 @@ final class RepairScope {
         && target.components().contains(member.component());
   }
 
-  private void explain(StoppedMembers.Stopped stopped, List<Finding> damage) {
-    for (Finding each : damage.isEmpty() ? List.of(stopped.finding()) : damage) {
+  private void explain(MemberReading stopped, List<Finding> damage) {
+    for (Finding each : damage.isEmpty() ? List.of(NextCommand.memberDown(stopped)) : damage) {
       causes.put(each, isTarget(stopped.member()) ? Level.ERROR : Level.WARNING);
     }
   }
@@ -131,7 +114,7 @@ final class RepairScope {
     }
     boolean isUnused =
         causes.containsKey(finding.withLevel(Level.ERROR))
-            || (isDiskError(finding) && !isUsed(finding));
+            || (MemberReader.isDiskError(finding) && !isUsed(finding));
     if (isUnused) {
       setAside.add(finding);
     }

@@ -148,7 +148,7 @@ final class ReviewRounds {
       case REINSTALL_PENDING -> new PendingReinstalls(own, hosts).findings(command, target);
       case FORMER_MEMBERS -> components.formerMembers(hosts);
       case REQUIREMENTS -> components.requirements(hosts);
-      case QUORUM -> new AbsentQuorums(context, hosts).review(command, target);
+      case QUORUM -> new QuorumChecks(context, hosts).absent(command, target);
       case EDITS -> components.edits(hosts);
       case MEMBERS -> components.members(hosts, unanswered);
       case STAGES -> new PendingStages(own, hosts).refusals();

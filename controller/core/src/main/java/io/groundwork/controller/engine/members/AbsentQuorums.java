@@ -1,0 +1,151 @@
+package io.groundwork.controller.engine.members;
+
+import io.groundwork.agent.data.Quorum;
+import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
+import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.facts.DescribedArchives;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Names the way back to a quorum from the facts, before questions to the members that depend on it
+ * wait for their time limits.
+ */
+public record AbsentQuorums(RunContext context, PlanContext hosts) {
+  private static final int SYSTEMD_MILLIS = 5000;
+
+  /** Why a majority does not serve. */
+  public enum Cause {
+    STOPPED,
+    /** No unit is down: its members start, or keep crashing. */
+    STARTING,
+    DATA_LOST,
+    /** The members without data are not recorded as installed. */
+    NEW_MEMBERS,
+    /** The hosts that answer are no majority. */
+    UNREACHABLE
+  }
+
+  /**
+   * A quorum whose majority does not run.
+   *
+   * @param stopped the hosts of its stopped members
+   * @param isCertain whether no member that starts, is unreachable or is new can change that
+   * @param cluster the components of its cluster, with itself
+   */
+  public record AbsentQuorum(
+      String name,
+      List<String> stopped,
+      Cause cause,
+      boolean isCertain,
+      Finding finding,
+      List<String> cluster) {
+
+    public boolean lacksData() {
+      return cause == Cause.DATA_LOST || cause == Cause.NEW_MEMBERS;
+    }
+
+    /** Returns the finding as a warning, unless its advice would mislead. */
+    public List<Finding> warnings() {
+      return cause == Cause.STARTING || cause == Cause.NEW_MEMBERS
+          ? List.of()
+          : List.of(finding.withLevel(Level.WARNING));
+    }
+  }
+
+  /** Returns nothing for a cluster that is stopped as a whole, or that migrates between two. */
+  public Optional<AbsentQuorum> find() {
+    Inventory inventory = hosts.inventory();
+    List<MemberComponent> all = context.components(MemberComponent.class);
+    var quorums = all.stream().filter(each -> !each.voters(inventory).isEmpty()).toList();
+    if (quorums.size() != 1) {
+      return Optional.empty();
+    }
+    MemberComponent quorum = quorums.get(0);
+    String name = quorum.schema().name();
+    List<Host> voters = quorum.voters(inventory);
+    long running = running(name).filter(voters::contains).count();
+    List<String> cluster =
+        all.stream()
+            .filter(each -> Objects.equals(each.cluster(inventory), quorum.cluster(inventory)))
+            .map(each -> each.schema().name())
+            .toList();
+    if (Quorum.of(voters).isMajority(running)
+        || cluster.stream().flatMap(this::running).findAny().isEmpty()) {
+      return Optional.empty();
+    }
+    return explain(quorum, running, cluster);
+  }
+
+  private Optional<AbsentQuorum> explain(
+      MemberComponent component, long running, List<String> cluster) {
+    MemberReader reader = new MemberReader(context, withArchives());
+    ComponentMembers voters = reader.of(component).voters();
+    Quorum quorum = Quorum.of(voters.all());
+    String name = voters.name();
+    List<String> stopped = voters.hosts(MemberState::isDown);
+    List<String> started =
+        voters.down().stream().filter(MemberReading::hasRun).map(MemberReading::host).toList();
+    Finding lost = reader.lostQuorums().get(name);
+    if (lost != null) {
+      boolean isCertain = quorum.isMajority(started.size());
+      boolean mayGrow =
+          !isCertain
+              && voters.hosts(MemberState.UNREACHABLE::equals).isEmpty()
+              && component.voters(hosts.inventory()).stream()
+                  .anyMatch(host -> !InstalledCluster.of(hosts).host(host).roles().contains(name));
+      Cause cause = mayGrow ? Cause.NEW_MEMBERS : Cause.DATA_LOST;
+      return Optional.of(new AbsentQuorum(name, stopped, cause, isCertain, lost, cluster));
+    }
+    Optional<Finding> unreachable = NextCommand.unreachableQuorum(voters);
+    if (unreachable.isPresent() || stopped.isEmpty()) {
+      return unreachable.map(
+          found -> new AbsentQuorum(name, stopped, Cause.UNREACHABLE, false, found, cluster));
+    }
+    long down = started.stream().filter(host -> isDown(host, name)).count();
+    Finding finding =
+        NextCommand.stoppedQuorum(
+            name,
+            "%d of %d members of %s run".formatted(running, quorum.voters(), name),
+            "the cluster needs a majority of them");
+    Cause cause = down == 0 ? Cause.STARTING : Cause.STOPPED;
+    return Optional.of(
+        new AbsentQuorum(name, stopped, cause, quorum.isMajority(down), finding, cluster));
+  }
+
+  /** The checks of stopped members read the archives, which not every command resolves. */
+  private PlanContext withArchives() {
+    return hosts.archives().isEmpty() ? DescribedArchives.of(context.runInputs(), hosts) : hosts;
+  }
+
+  private boolean isDown(String host, String component) {
+    return context
+        .sessionPool()
+        .ask(host, new NodeQuery.UnitWork(component + ".service", SYSTEMD_MILLIS))
+        .matches(HostAnswer.UnitActivity::isDown);
+  }
+
+  /** Warns of a quorum that the review will not see, since none of its hosts may change. */
+  public void reportIfLeftOut(PlanContext changeable) {
+    if (!hosts.unreachable().isEmpty() && changeable.facts().size() < hosts.facts().size()) {
+      find()
+          .filter(quorum -> changeable.hostsWith(quorum.name()).isEmpty())
+          .ifPresent(quorum -> context.report(quorum.warnings()));
+    }
+  }
+
+  private Stream<Host> running(String component) {
+    return hosts.hostsWith(component).stream()
+        .filter(host -> hosts.facts(host).isListening(component + ".service"));
+  }
+}
