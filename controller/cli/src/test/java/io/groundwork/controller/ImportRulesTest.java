@@ -72,6 +72,20 @@ class ImportRulesTest {
             .allowEmptyShould(false));
   }
 
+  /** The words of released plans are frozen, and so are exempt. */
+  @Test
+  void theEngineNamesNoProductInAStringOrAConstant() {
+    Pattern product =
+        Pattern.compile(
+            "(?m)^(?!\\s*(//|/?\\*)).*(\".*(?i:kafka|zookeeper|etcd|kubernetes).*\"|ZOOKEEPER|KAFKA)");
+    assertThat(
+            MainSources.ALL.entrySet().stream()
+                .filter(file -> file.getKey().toString().contains("/controller/engine/"))
+                .filter(file -> product.matcher(file.getValue()).find())
+                .map(file -> file.getKey().getFileName().toString()))
+        .containsExactly("ReleasedPlans.java");
+  }
+
   @Test
   void onlyCheckAndVerifyPickTheirChecks() {
     assertRule(

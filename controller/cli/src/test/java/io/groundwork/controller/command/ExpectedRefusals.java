@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * Says which command each check must refuse. It is written from what the commands do, so that a
- * wrong entry in {@code Exemptions} fails a test.
+ * wrong effect in {@code ChangingCommand} fails a test.
  */
 final class ExpectedRefusals {
   /**

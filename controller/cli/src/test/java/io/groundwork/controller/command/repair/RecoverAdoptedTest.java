@@ -152,6 +152,25 @@ class RecoverAdoptedTest {
         .allMatch(host -> host.files.get(Broker.PROPERTIES).contains(voters));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rebuildAcceptsTheHostKeysOfAReinstalledMajorityThatHasKeptItsDisks(boolean isCombined) {
+    DamagedCluster cluster = adopted(isCombined);
+    for (SimulatedHost host : List.of(cluster.host("node2"), cluster.host("node3"))) {
+      Map<String, String> kept = new TreeMap<>(host.files);
+      kept.keySet().removeIf(path -> !path.startsWith(SimulatedHost.LOGS));
+      cluster.damage(host.host(), Damage.REINSTALLED);
+      host.files.putAll(kept);
+    }
+
+    assertThat(cluster.expect(4, "rebuild --host node2 --host-key FINGERPRINT").problems())
+        .contains("has no majority without this host and node3", "rebuild --host node3");
+    assertThat(cluster.host("node2").faults).doesNotContain(Damage.REINSTALLED);
+    assertThat(cluster.expect(3, "rebuild --host node3 --host-key FINGERPRINT").problems())
+        .contains("has no majority without this host and node2");
+    cluster.repair("install");
+  }
+
   @Test
   void anInventoryWithFewerStaticVotersThanTheDisksIsRefused() {
     DamagedCluster cluster = adopted(true);

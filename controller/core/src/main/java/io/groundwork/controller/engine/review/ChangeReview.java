@@ -90,7 +90,7 @@ public final class ChangeReview {
         rounds.stopAtError(Round.IDENTITY, hosts, target, event -> false);
       } catch (RunAbortedException e) {
         warnIfOlder(hosts, null);
-        if (Exemptions.reason(command, ReviewCheck.DATA).isEmpty()) {
+        if (command.isCheckedBy(ReviewCheck.DATA)) {
           // A missing disk is often the cause of the error.
           dataReview.hints(hosts).forEach(context::report);
         }

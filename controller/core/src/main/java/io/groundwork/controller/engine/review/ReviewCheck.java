@@ -1,6 +1,8 @@
 package io.groundwork.controller.engine.review;
 
-/** The checks of the review, in their order. {@link Exemptions} says who may skip one. */
+import java.util.Set;
+
+/** The checks of the review, in their order. {@link ChangingCommand} says who may skip one. */
 public enum ReviewCheck {
   /** SSH has reached the machine that the inventory names. */
   MACHINE(Round.IDENTITY),
@@ -67,5 +69,27 @@ public enum ReviewCheck {
 
   ReviewCheck(Round round) {
     this.round = round;
+  }
+
+  /** Checks whether a command with these effects needs this check. */
+  boolean concerns(Set<Effect> effects) {
+    return switch (this) {
+      case MACHINE, CLUSTER -> true;
+      case REINSTALL_PENDING, FORMER_MEMBERS, REQUIREMENTS, START ->
+          effects.contains(Effect.STARTS);
+      case FILES, CLOCKS -> effects.contains(Effect.KEEPS_FILES);
+      case AVAILABILITY -> effects.contains(Effect.RESTARTS);
+      case DEPENDANTS -> effects.contains(Effect.STOPS);
+      case EDITS, MEMBERS, STAGES, CONDITIONS -> effects.contains(Effect.EDITS);
+      case TAKEOVERS, NEEDED_COMPONENTS -> effects.contains(Effect.INSTALLS);
+      case REMOVAL -> effects.contains(Effect.UNINSTALLS);
+      case INSTALLED -> effects.contains(Effect.DELETES);
+      case TAKEOVER_BEGUN, TAKEOVER_FINISHED ->
+          effects.contains(Effect.STARTS) || effects.contains(Effect.STOPS);
+      case QUORUM -> effects.contains(Effect.STARTS) || effects.contains(Effect.ASKS_CLUSTER);
+      case DATA, CHANGES -> effects.contains(Effect.STARTS) || effects.contains(Effect.RESTARTS);
+      // A start deletes what a shorter retention gives up.
+      case DELETION -> effects.contains(Effect.STARTS) || effects.contains(Effect.DELETES);
+    };
   }
 }

@@ -108,7 +108,7 @@ final class ReviewRounds {
 
   private List<ReviewCheck> checks(Round round) {
     return Stream.of(ReviewCheck.values())
-        .filter(check -> check.round == round && Exemptions.reason(command, check).isEmpty())
+        .filter(check -> check.round == round && command.isCheckedBy(check))
         .toList();
   }
 
