@@ -6,6 +6,7 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.files.TreeRemoval;
 import io.groundwork.agent.resource.takeover.DataEntries;
 import io.groundwork.agent.resource.takeover.DataEntries.Content;
+import io.groundwork.agent.takeover.TakeoverTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,12 @@ public record ClusterFilesDeleted(String path, Content content) implements Resou
 
   /** The names in the directory, without lost+found, which belongs to the file system. */
   private record Entries(List<String> own, List<String> others) {}
+
+  /** Deletes the data of a member with this role. */
+  public static ClusterFilesDeleted ofData(String path, TakeoverTarget.Role role) {
+    return new ClusterFilesDeleted(
+        path, role == TakeoverTarget.Role.ZOOKEEPER ? Content.ZOOKEEPER_DATA : Content.DATA);
+  }
 
   @Override
   public String id() {

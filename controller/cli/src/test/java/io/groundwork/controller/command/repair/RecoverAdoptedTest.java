@@ -156,6 +156,7 @@ class RecoverAdoptedTest {
   @ValueSource(booleans = {true, false})
   void rebuildAcceptsTheHostKeysOfAReinstalledMajorityThatHasKeptItsDisks(boolean isCombined) {
     DamagedCluster cluster = adopted(isCombined);
+    cluster.expect(0, "install");
     for (SimulatedHost host : List.of(cluster.host("node2"), cluster.host("node3"))) {
       Map<String, String> kept = new TreeMap<>(host.files);
       kept.keySet().removeIf(path -> !path.startsWith(SimulatedHost.LOGS));

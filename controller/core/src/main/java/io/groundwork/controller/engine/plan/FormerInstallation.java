@@ -9,7 +9,6 @@ import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.User;
 import io.groundwork.agent.resource.takeover.DataEntries.Content;
 import io.groundwork.agent.takeover.FormerMember;
-import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
@@ -114,9 +113,7 @@ record FormerInstallation(List<AdoptedMember> members) {
       deletions.add(new ClusterFilesDeleted(path, Content.LOGS));
     }
     if (member.target().directories().contains(path)) {
-      boolean isZooKeeper = member.target().role() == TakeoverTarget.Role.ZOOKEEPER;
-      deletions.add(
-          new ClusterFilesDeleted(path, isZooKeeper ? Content.ZOOKEEPER_DATA : Content.DATA));
+      deletions.add(ClusterFilesDeleted.ofData(path, member.target().role()));
     }
     return deletions;
   }

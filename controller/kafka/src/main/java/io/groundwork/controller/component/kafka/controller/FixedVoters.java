@@ -8,6 +8,8 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.Host;
@@ -38,13 +40,16 @@ record FixedVoters(Host host) {
         ? Optional.empty()
         : Optional.of(
             RollingRestartPolicy.missingData(
-                host.name(),
-                seen(),
-                "it would vote without knowing the cluster's topics",
-                "If a disk is not mounted, mount it. If the data is in another place, correct "
-                    + setting
-                    + ". If it is lost: groundwork rebuild --host "
-                    + host.name()));
+                    host.name(),
+                    seen(),
+                    "it would vote without knowing the cluster's topics",
+                    "If a disk is not mounted, mount it. If the data is in another place, correct "
+                        + setting
+                        + ". If it is lost: groundwork rebuild --host "
+                        + host.name())
+                .withAdvice(
+                    RollingRestartPolicy.dataBack(host.name(), directories().get(0))
+                        .or(Premise.DATA_LOST, AdviceStep.run("rebuild", "--host", host.name()))));
   }
 
   /** Refuses to rebuild a dynamic voter without its directory, to which its vote belongs. */
