@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * Finds a quorum that has no majority without its reinstalled hosts. Each of their rebuilds would
- * wait for the others, so only install can start them, on the data that survived.
+ * wait for the others, so only install or recover can start them, on the data that survived.
  *
  * @param rest the other hosts
  */
@@ -45,7 +45,9 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
       List<Host> reinstalled = others.stream().filter(each -> isReinstalled(each, name)).toList();
       if (!reinstalled.isEmpty()
           && !new Quorum(others.size() + 1).isMajority(others.size() - reinstalled.size())) {
-        return Optional.of(refusal(name, reinstalled));
+        // For an adopted member that does not run, install would find nothing to take over.
+        boolean isAdopted = !component.requirements(all, host).takeovers().isEmpty();
+        return Optional.of(refusal(name, reinstalled, isAdopted ? "recover" : "install"));
       }
     }
     return Optional.empty();
@@ -64,20 +66,22 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
     }
   }
 
-  private Event.Failed refusal(String component, List<Host> reinstalled) {
+  private Event.Failed refusal(String component, List<Host> reinstalled, String starter) {
     AdviceStep next =
         reinstalled.stream()
             .filter(each -> !rest.facts().containsKey(each.name()))
             .findFirst()
             .map(each -> AdviceStep.run("rebuild", "--host", each.name()))
-            .orElse(AdviceStep.run("install"));
+            .orElse(AdviceStep.run(starter));
     return new Event.Failed(
         host.name(),
         "not rebuilt",
         component
             + " has no majority without this host and "
             + String.join(", ", reinstalled.stream().map(Host::name).toList())
-            + "; once rebuild has accepted all new host keys, install starts them on the data that survived",
+            + "; once rebuild has accepted all new host keys, "
+            + starter
+            + " starts them on the data that survived",
         Advice.of(next).or(Premise.DATA_LOST, AdviceStep.run("recover")),
         ExitCodes.FAILED);
   }

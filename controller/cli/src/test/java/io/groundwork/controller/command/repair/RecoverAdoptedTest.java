@@ -168,8 +168,8 @@ class RecoverAdoptedTest {
         .contains("has no majority without this host and node3", "rebuild --host node3");
     assertThat(cluster.host("node2").faults).doesNotContain(Damage.REINSTALLED);
     assertThat(cluster.expect(3, "rebuild --host node3 --host-key FINGERPRINT").problems())
-        .contains("has no majority without this host and node2");
-    cluster.repair("install");
+        .contains("has no majority without this host and node2", "Run groundwork recover.");
+    cluster.repair("recover");
   }
 
   @Test
