@@ -73,6 +73,7 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
             .findFirst()
             .map(each -> AdviceStep.run("rebuild", "--host", each.name()))
             .orElse(AdviceStep.run(starter));
+    AdviceStep recover = AdviceStep.run("recover");
     return new Event.Failed(
         host.name(),
         "not rebuilt",
@@ -82,7 +83,7 @@ record ReinstalledMajority(RunContext context, PlanContext rest, Host host, Host
             + "; once rebuild has accepted all new host keys, "
             + starter
             + " starts them on the data that survived",
-        Advice.of(next).or(Premise.DATA_LOST, AdviceStep.run("recover")),
+        next.equals(recover) ? Advice.of(next) : Advice.of(next).or(Premise.DATA_LOST, recover),
         ExitCodes.FAILED);
   }
 }

@@ -128,10 +128,7 @@ record ClusterLosses(
   /** Returns the hosts that lack more than the metadata of a lost quorum. */
   Set<String> hostsToRebuild() {
     Set<String> all =
-        NextCommand.rebuilds(
-            members().stream()
-                .filter(each -> !target().components().contains(each.name()))
-                .toList());
+        NextCommand.rebuilds(new MemberReader(context, hosts).allBut(target().components()));
     hosts.hostsWith(Broker.NAME).stream()
         .filter(host -> !new InstalledMachine(hosts.facts(host)).hasStarted(Broker.UNIT))
         .forEach(host -> all.add(host.name()));

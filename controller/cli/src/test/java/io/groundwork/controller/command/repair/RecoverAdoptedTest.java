@@ -168,7 +168,8 @@ class RecoverAdoptedTest {
         .contains("has no majority without this host and node3", "rebuild --host node3");
     assertThat(cluster.host("node2").faults).doesNotContain(Damage.REINSTALLED);
     assertThat(cluster.expect(3, "rebuild --host node3 --host-key FINGERPRINT").problems())
-        .contains("has no majority without this host and node2", "Run groundwork recover.");
+        .contains("has no majority without this host and node2", "Run groundwork recover.")
+        .doesNotContain("If the data is lost");
     cluster.repair("recover");
   }
 

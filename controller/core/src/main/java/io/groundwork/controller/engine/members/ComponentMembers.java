@@ -33,6 +33,11 @@ public record ComponentMembers(
         component, inventory, all.stream().filter(each -> hosts.contains(each.host())).toList());
   }
 
+  /** Checks whether a member on another host can do the work, or none is needed. */
+  public boolean hasMemberBesides(Collection<String> hosts) {
+    return component.isDispensable() || !hosts.containsAll(hosts(MemberState::isReadable));
+  }
+
   /** Checks whether it can serve without these hosts, and without those that cannot be read. */
   public boolean canSpare(Collection<String> hosts) {
     Set<String> readable = Set.copyOf(hosts(MemberState::isReadable));

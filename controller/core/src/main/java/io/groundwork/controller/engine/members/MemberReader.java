@@ -59,7 +59,15 @@ public final class MemberReader {
 
   /** Returns the members of all components, in the order in which they start. */
   public List<ComponentMembers> all() {
-    return components().map(this::of).toList();
+    return allBut(Set.of());
+  }
+
+  /** Returns the same without reading the components with these names. */
+  public List<ComponentMembers> allBut(Set<String> names) {
+    return components()
+        .filter(each -> !names.contains(each.schema().name()))
+        .map(this::of)
+        .toList();
   }
 
   private Stream<MemberComponent> components() {

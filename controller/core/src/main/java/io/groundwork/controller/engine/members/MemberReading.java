@@ -35,7 +35,7 @@ public record MemberReading(
 
   /** Returns the member after a search has found damaged files. */
   MemberReading withDamagedFiles() {
-    return state.isDown() && !state.lacksData()
+    return (state.isDown() || state == MemberState.PLANNED) && !state.lacksData()
         ? new MemberReading(member, MemberState.DAMAGED, gone, diskErrors)
         : this;
   }

@@ -55,11 +55,13 @@ final class RepairScope {
           stopped.stream().filter(each -> staysDown(each, decisions)).toList();
       Set<String> away = new HashSet<>();
       down.forEach(each -> away.add(each.host()));
+      boolean isSpare = members.canSpare(away);
       if (command.removesHost() && !members.component().isQuorum()) {
-        // One that still runs on a bad disk must not get the work of the member that leaves.
+        // One that still runs on a bad disk must not get the work of the member that leaves. It
+        // keeps its vote.
         diskErrors.forEach(each -> away.add(Objects.requireNonNull(each.host())));
       }
-      if (members.canSpare(away)) {
+      if (isSpare && members.hasMemberBesides(away)) {
         away.forEach(host -> leftDown.add(new ClusterMember(host, members.name())));
         down.forEach(each -> explain(each, each.damage(decisions::names)));
       }
