@@ -9,6 +9,7 @@ import io.groundwork.controller.report.Event;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,7 +40,7 @@ class FrozenAdviceTest {
     for (String command : COMMANDS) {
       Map<String, List<String>> pairsByAnswer = new TreeMap<>();
       for (Damage first : Damage.values()) {
-        for (Damage second : List.of(Damage.values()).subList(0, first.ordinal() + 1)) {
+        for (Damage second : EnumSet.range(Damage.MACHINE_DOWN, first)) {
           DamagedCluster cluster = DamagedCluster.installed(new Shape(mode, 3, 3, Map.of()), stops);
           if (before.equals("stopped")) {
             cluster.expect(0, "stop");
