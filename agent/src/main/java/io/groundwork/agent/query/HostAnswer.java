@@ -82,19 +82,25 @@ public sealed interface HostAnswer extends Answer {
    * @param unknown the packages that no repository has
    * @param hasFailedRepository whether a repository that may have them cannot be read
    * @param obstacle why the packages cannot be installed; null if they can
+   * @param removed the installed packages that conflict with them, and would be removed
    */
   record PackageOffer(
       Map<String, String> versions,
       List<String> unknown,
       boolean hasFailedRepository,
-      @Nullable String obstacle)
+      @Nullable String obstacle,
+      List<String> removed)
       implements HostAnswer {
     public static PackageOffer of(Map<String, String> versions) {
-      return new PackageOffer(versions, List.of(), false, null);
+      return replacing(versions, List.of());
+    }
+
+    public static PackageOffer replacing(Map<String, String> versions, List<String> removed) {
+      return new PackageOffer(versions, List.of(), false, null, removed);
     }
 
     public static PackageOffer refused(String obstacle) {
-      return new PackageOffer(Map.of(), List.of(), false, obstacle);
+      return new PackageOffer(Map.of(), List.of(), false, obstacle, List.of());
     }
   }
 

@@ -61,13 +61,16 @@ final class Apt implements PackageTool {
   public PackageOffer simulate(NodeView node, CommandRunner commands, List<Wanted> packages)
       throws IOException {
     Selection selection = select(node, commands, packages, () -> updateLists(commands));
-    if (selection.offer().obstacle() == null) {
-      List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
-      argv.addAll(selection.arguments());
-      AptGet.check(
-          AptGet.run(commands, AptGet.QUERY, argv), "apt-get install " + Wanted.describe(packages));
+    if (selection.offer().obstacle() != null) {
+      return selection.offer();
     }
-    return selection.offer();
+    List<String> argv = new ArrayList<>(List.of("--simulate", "--allow-change-held-packages"));
+    argv.addAll(selection.arguments());
+    CommandResult result = AptGet.run(commands, AptGet.QUERY, argv);
+    AptGet.check(result, "apt-get install " + Wanted.describe(packages));
+    return PackageOffer.replacing(
+        selection.offer().versions(),
+        List.copyOf(AptGet.packagesListedUnder(result.output(), GONE)));
   }
 
   /**

@@ -80,7 +80,8 @@ interface PackageTool {
         Map.of(),
         packages.stream().map(Wanted::name).toList(),
         !failures.isEmpty(),
-        text + failures);
+        text + failures,
+        List.of());
   }
 
   /** Removes the packages in one transaction. Configuration and data are kept. */

@@ -182,7 +182,8 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
     /** The package name under which rpm stores keys. The version begins with the short key id. */
     private static final String KEYRING = "gpg-pubkey";
 
-    private static final String TIME_SERVICES = "systemd-timesyncd|ntp|ntpsec|openntpd";
+    /** Matches the packages that chrony replaces. A reset installs them again. */
+    public static final String TIME_SERVICES = "systemd-timesyncd|ntp|ntpsec|openntpd";
 
     public Reverted {
       keep = List.copyOf(keep);

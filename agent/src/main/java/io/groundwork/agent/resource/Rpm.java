@@ -141,7 +141,8 @@ final class Rpm implements PackageTool {
           !failures.isEmpty(),
           obstacle
               + RpmOutput.problem(result.output()).orElse(RpmOutput.brief(result.output()))
-              + failures);
+              + failures,
+          List.of());
     }
     return PackageOffer.of(RpmOutput.plannedVersions(result.output()));
   }

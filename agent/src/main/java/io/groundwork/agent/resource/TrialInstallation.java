@@ -82,7 +82,7 @@ public final class TrialInstallation {
         copySettings(state.manager(), work);
         PackageOffer offer = simulate(state.manager(), work, query.repositories(), missing);
         versions.putAll(offer.versions());
-        return offer.obstacle() == null ? PackageOffer.of(versions) : offer;
+        return offer.obstacle() == null ? PackageOffer.replacing(versions, offer.removed()) : offer;
       } finally {
         delete(work);
       }

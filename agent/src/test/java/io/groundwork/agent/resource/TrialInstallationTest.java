@@ -23,6 +23,7 @@ class TrialInstallationTest {
   @TempDir Path root;
 
   private final List<String> withOwnDirectory = new ArrayList<>();
+  private String simulation = "";
 
   /** Like apt, knows the package only once the same directory has got the lists. */
   private CommandResult apt(Duration limit, List<String> argv) {
@@ -30,6 +31,9 @@ class TrialInstallationTest {
     assertThat(line).containsPattern("apt-(get|cache) -c \\S+/groundwork-packages\\w+/apt.conf ");
     boolean hasLists = withOwnDirectory.stream().anyMatch(each -> each.endsWith(" update"));
     withOwnDirectory.add(line);
+    if (argv.contains("--simulate")) {
+      return new CommandResult(0, simulation);
+    }
     return new CommandResult(
         0, hasLists && argv.contains("madison") ? "conntrack | 1.4 | file:/srv Packages" : "");
   }
@@ -50,6 +54,26 @@ class TrialInstallationTest {
     assertThat(answer).isEqualTo(PackageOffer.of(Map.of("conntrack", "1.4")));
     assertThat(withOwnDirectory).anyMatch(line -> line.contains(" --simulate "));
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  @Test
+  void theOfferHasThePackagesThatAptWouldRemove() throws IOException {
+    TestFiles.put(root, "/usr/bin/apt-get", "");
+    TestFiles.put(root, "/var/lib/dpkg/status", "");
+    Files.createDirectories(root.resolve("var/tmp"));
+    simulation =
+        """
+        The following packages will be REMOVED:
+          containerd.io docker-ce
+        The following NEW packages will be installed:
+          conntrack
+        """;
+    var trial = new PackageTrial(Map.of("conntrack", ""), List.of(), 1000);
+
+    assertThat(new TrialInstallation(root, this::apt).answer(trial))
+        .isEqualTo(
+            PackageOffer.replacing(
+                Map.of("conntrack", "1.4"), List.of("containerd.io", "docker-ce")));
   }
 
   @Test

@@ -71,7 +71,7 @@ class HardenedHostsTest {
                 "nfs-server.service",
                 "rpcbind.socket",
                 "cups.service"),
-            new PackageOffer(Map.of(), List.of("nfs-utils"), true, "no nfs-utils"));
+            new PackageOffer(Map.of(), List.of("nfs-utils"), true, "no nfs-utils", List.of()));
 
     assertThat(errors).containsKey("heap");
     assertThat(errors.get("unit-masked"))

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.reinstall;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.ReadAccess;
+import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.ConditionalCommand;
@@ -38,15 +39,6 @@ import java.util.stream.Stream;
  */
 record UnmanagedFiles(RunContext context, Host host, List<Phase> phases) {
   private static final String PLAYBOOK = "playbook";
-
-  /** Succeeds if a package has the file, also behind links, which dpkg does not follow. */
-  private static final String FIND_PACKAGE =
-      """
-      for file in "$1" "$(readlink -f "${1%/*}")/${1##*/}" "$(readlink -f "$1")"; do
-        if dpkg -S "$file" || rpm -qf "$file"; then exit 0; fi
-      done
-      exit 1
-      """;
 
   List<String> find(Facts facts) {
     List<NamedPaths> settings =
@@ -151,13 +143,24 @@ record UnmanagedFiles(RunContext context, Host host, List<Phase> phases) {
     return ForeignFiles.in(seen.drift());
   }
 
+  /** Asks also for the paths behind links, which dpkg does not follow. */
   private boolean isPackaged(String path) {
-    var query =
-        new NodeQuery.ExitCode(
-            List.of("sh", "-c", FIND_PACKAGE, "sh", path), HostSurvey.QUERY_MILLIS);
-    var exitCode =
-        context.sessionPool().ask(host.name(), query).orThrow(why -> cannotInspect(path, why));
-    return exitCode.value() == 0;
+    int slash = path.lastIndexOf('/');
+    return Stream.of(
+            path, realPath(path.substring(0, slash)) + path.substring(slash), realPath(path))
+        .distinct()
+        .flatMap(file -> Stream.of(List.of("dpkg", "-S", file), List.of("rpm", "-qf", file)))
+        .map(search -> ask(path, new NodeQuery.ExitCode(search, HostSurvey.QUERY_MILLIS)))
+        .anyMatch(exitCode -> exitCode.value() == 0);
+  }
+
+  private String realPath(String path) {
+    var query = new NodeQuery.Output(List.of("readlink", "-f", path), HostSurvey.QUERY_MILLIS);
+    return ask(path, query).text().strip();
+  }
+
+  private <A extends Answer> A ask(String path, NodeQuery.ReadOnly<A> query) {
+    return context.sessionPool().ask(host.name(), query).orThrow(why -> cannotInspect(path, why));
   }
 
   private RuntimeException cannotInspect(String what, String why) {

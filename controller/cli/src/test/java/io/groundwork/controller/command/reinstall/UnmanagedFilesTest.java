@@ -112,8 +112,12 @@ class UnmanagedFilesTest extends ReinstallScenario {
     node("c").answers =
         query ->
             query instanceof NodeQuery.ExitCode search
-                ? new Answer.Numeric(search.command().contains(packaged) ? 0 : 1)
-                : others.apply(query);
+                ? new Answer.Numeric(
+                    search.command().contains("/usr/lib/real/packaged.jar") ? 0 : 1)
+                : query instanceof NodeQuery.Output link && link.command().contains("readlink")
+                    ? new Answer.Text(
+                        link.command().get(2).replace("share/java", "lib/real") + "\n")
+                    : others.apply(query);
 
     assertRefusedFor(copied);
     assertThat(output()).doesNotContain(packaged);

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.HostAnswer.PackageOffer;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
+import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Packages.Wanted;
 import io.groundwork.agent.resource.Repository;
 import io.groundwork.controller.component.Findings;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,6 +62,7 @@ public record PackageSupply(
     PackageOffer offer = result.answer();
     if (offer.obstacle() == null) {
       check.pass("the host has or can get " + String.join(", ", versions.keySet()));
+      warnOfRemovals(offer, versions.keySet());
     } else {
       Optional<String> own = advice.apply(offer);
       String next =
@@ -70,6 +73,21 @@ public record PackageSupply(
       check.error(offer.obstacle(), "install needs these packages", next);
     }
     return offer.versions();
+  }
+
+  /** The time service that chrony replaces has a check of its own. */
+  private void warnOfRemovals(PackageOffer offer, Set<String> wanted) {
+    List<String> removed =
+        offer.removed().stream()
+            .filter(name -> !name.matches(Packages.Reverted.TIME_SERVICES))
+            .toList();
+    if (!removed.isEmpty()) {
+      new HostCheck(findings, host.name(), "packages-removed")
+          .warning(
+              "apt will remove " + String.join(", ", removed),
+              "they conflict with " + String.join(", ", wanted) + ", or with a dependency",
+              "If you need them, take the conflicting package or its role out of the inventory. reset does not install them again.");
+    }
   }
 
   private List<PlannedRepository> repositories(List<Repository> further) {

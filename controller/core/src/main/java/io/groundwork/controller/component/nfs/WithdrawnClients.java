@@ -61,6 +61,7 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
       List<String> had = route.options(before, active.addresses());
       List<String> gets = route.options(after, active.addresses());
       boolean isCutOff = gets.isEmpty() && !lost.isEmpty();
+      boolean breaks = !gets.isEmpty() && breaksMount(had, gets, mount);
       boolean losesWrites =
           !gets.isEmpty()
               && had.contains("rw")
@@ -69,7 +70,9 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
       String seen =
           after.path()
               + " would no longer be "
-              + (isCutOff ? "exported to " : "writable for ")
+              + (isCutOff
+                  ? "exported to "
+                  : breaks ? "exported with its sec and fsid to " : "writable for ")
               + route.clientAddress()
               + ", but it is mounted by "
               + mount;
@@ -80,7 +83,7 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
                 seen,
                 "the pod would lose access to its data",
                 "Keep that address in clients, or first move or delete the pod with kubectl."));
-      } else if (isCutOff || losesWrites) {
+      } else if (isCutOff || breaks || losesWrites) {
         check.warning(
             seen,
             "programs that use the mount will fail"
@@ -88,6 +91,32 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
             "Unmount it first, or keep the access of that address in clients.");
       }
     }
+  }
+
+  /** A mount keeps its security flavor, and its file handles contain the fsid. */
+  private static boolean breaksMount(List<String> had, List<String> gets, ClientMount mount) {
+    String flavor = mount.option("sec").orElse("sys");
+    return (flavors(had).contains(flavor) && !flavors(gets).contains(flavor))
+        || !values(gets, "fsid").containsAll(values(had, "fsid"));
+  }
+
+  private static List<String> flavors(List<String> options) {
+    List<String> flavors = values(options, "sec");
+    return flavors.isEmpty() ? List.of("sys") : flavors;
+  }
+
+  /** Returns the values of an option, with numbers as the server prints them. */
+  private static List<String> values(List<String> options, String name) {
+    return options.stream()
+        .filter(each -> each.startsWith(name + "="))
+        .flatMap(each -> Stream.of(each.substring(name.length() + 1).split(":", -1)))
+        .map(each -> each.equals("root") ? "0" : each)
+        .map(
+            each ->
+                each.matches("0x\\p{XDigit}{1,8}|0[0-7]{1,9}")
+                    ? Long.decode(each).toString()
+                    : each)
+        .toList();
   }
 
   /** Only the server knows all members of a wildcard or netgroup. */

@@ -24,7 +24,7 @@ public enum MemberState {
 
   /** Checks whether the member should run, does not, and can be read. */
   public boolean isDown() {
-    return compareTo(NEVER_RUN) >= 0;
+    return lacksData() || this == DISK_REFUSED || this == STOPPED;
   }
 
   /** Checks whether only other members can give the member its data. */

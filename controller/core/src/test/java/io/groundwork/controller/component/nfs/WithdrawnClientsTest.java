@@ -10,6 +10,7 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WithdrawnClientsTest {
@@ -67,6 +68,25 @@ class WithdrawnClientsTest {
         .singleElement()
         .asString()
         .contains("no longer be writable for 10.77.0.2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'rw', 'rw, sec=krb5p', 1",
+    "'rw,sec=sys', 'rw, \"sec=krb5p:sys\"', 0",
+    "'rw,fsid=7', 'rw, fsid=8', 1",
+    "'rw,fsid=7', 'rw', 1",
+    "'rw,fsid=16', 'rw, fsid=0x10', 0",
+    "'rw,fsid=0', 'rw, fsid=root', 0",
+    "'rw,fsid=7', 'rw, sync, fsid=7', 0"
+  })
+  void anotherFlavorOrFsidIsNamed(String before, String after, int warnings) {
+    cluster.facts("server").file(Exports.PATH, "/srv/a 10.77.0.2(" + before + ")");
+    mount("/mnt");
+
+    assertThat(edit("10.77.0.2: [" + after + "]"))
+        .hasSize(warnings)
+        .allMatch(each -> each.endsWith("fsid to 10.77.0.2, but it is mounted by client at /mnt"));
   }
 
   @Test

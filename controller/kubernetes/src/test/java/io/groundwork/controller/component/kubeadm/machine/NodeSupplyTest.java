@@ -86,6 +86,16 @@ class NodeSupplyTest {
   }
 
   @Test
+  void packagesThatAptWouldRemoveAreNamed() {
+    node.answers.put(
+        PackageTrial.class,
+        PackageOffer.replacing(Map.of(), List.of("docker-ce", "systemd-timesyncd")));
+
+    assertThat(check("kubeadm"))
+        .containsExactly("W w1 packages-removed: apt will remove docker-ce");
+  }
+
+  @Test
   void aModuleThatModprobeDoesNotFindIsAnError() {
     node.answers.put(NodeQuery.ExitCode.class, new Answer.Numeric(1));
     cluster.facts("w1").kernel("6.8.0-1-kvm").fileSystems("overlay");
