@@ -105,10 +105,22 @@
       <version>${snappy.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- How a broker reads its users at a start, in tests. -->
+    <!-- The records of the metadata log, which need only kafka-clients. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-metadata</artifactId>
+      <version>${kafka.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- How a broker reads its users at a start, in tests. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-server-common</artifactId>
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
@@ -137,6 +149,15 @@
                     <include>**/snappy/**</include>
                     <include>**/utils/**</include>
                   </includes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-metadata</artifact>
+                  <includes>
+                    <include>org/apache/kafka/common/metadata/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*Json*</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <artifact>io.netty:netty-handler</artifact>

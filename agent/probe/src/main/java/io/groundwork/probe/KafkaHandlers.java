@@ -33,8 +33,8 @@ import io.groundwork.probe.moves.PreferredLeaders;
 import io.groundwork.probe.moves.ReplicaDirectories;
 import io.groundwork.probe.moves.RunningReassignments;
 import io.groundwork.probe.quorum.ControllerClient;
+import io.groundwork.probe.quorum.MetadataLog;
 import io.groundwork.probe.quorum.MetadataLogCopy;
-import io.groundwork.probe.quorum.MetadataLogVoters;
 import io.groundwork.probe.quorum.QuorumChanges;
 import io.groundwork.probe.quorum.StaticQuorumReader;
 import io.groundwork.probe.topics.KafkaLayouts;
@@ -97,7 +97,7 @@ final class KafkaHandlers {
     table.on(KafkaQuery.Quorum.class, (q, time) -> controllers(q.controllers(), time).read());
     table.on(
         KafkaQuery.StaticQuorum.class, (q, time) -> StaticQuorumReader.read(q.controllers(), time));
-    table.on(KafkaQuery.StoredVoters.class, (q, time) -> MetadataLogVoters.read(q.directory()));
+    table.on(KafkaQuery.StoredVoters.class, (q, time) -> MetadataLog.in(q.directory()).voters());
     table.on(KafkaQuery.StoredTopics.class, (q, time) -> MetadataLogCopy.topics(q.directory()));
     table.on(RecoveryQuery.MetadataLog.class, (q, time) -> MetadataLogCopy.read(q.directory()));
     table.on(KafkaQuery.AddVoter.class, (q, time) -> controllers(q.controllers(), time).add(q));

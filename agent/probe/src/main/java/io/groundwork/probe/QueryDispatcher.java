@@ -12,8 +12,8 @@ import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.login.KdcTime;
 import io.groundwork.probe.login.TicketLogins;
 import io.groundwork.probe.login.TokenLogins;
-import io.groundwork.probe.quorum.MetadataLogEpochs;
-import io.groundwork.probe.quorum.MetadataLogMigration;
+import io.groundwork.probe.quorum.MetadataLog;
+import io.groundwork.probe.quorum.MetadataLogCopy;
 import io.groundwork.probe.zookeeper.MigrationHold;
 import io.groundwork.probe.zookeeper.MigrationZnodes;
 import io.groundwork.probe.zookeeper.ZkDataFiles;
@@ -47,7 +47,7 @@ public final class QueryDispatcher {
     table.on(NodeQuery.ZkRoundTrip.class, (q, time) -> ZkRoundTripper.run(sessions, q, time));
     table.on(NodeQuery.ZkMembers.class, (q, time) -> ZkReconfigurer.run(q, time));
     table.on(RecoveryQuery.ZooKeeperData.class, (q, time) -> ZkDataFiles.read(q));
-    table.on(MigrationQuery.Log.class, (q, time) -> MetadataLogMigration.read(q.directory()));
+    table.on(MigrationQuery.Log.class, (q, time) -> MetadataLog.in(q.directory()).migration());
     table.on(
         MigrationQuery.Znodes.class,
         (q, time) -> MigrationZnodes.in(q.connect(), q.chroot(), time, MigrationZnodes::read));
@@ -63,7 +63,8 @@ public final class QueryDispatcher {
     table.on(
         MigrationQuery.RaiseEpochs.class,
         (q, time) -> {
-          Map<String, Map<Integer, Integer>> epochs = MetadataLogEpochs.read(q.directory());
+          Map<String, Map<Integer, Integer>> epochs =
+              MetadataLogCopy.partitionEpochs(q.directory());
           return MigrationZnodes.in(q.connect(), q.chroot(), time, at -> at.raiseEpochs(epochs));
         });
     table.on(

@@ -172,7 +172,7 @@ final class DataFiles {
     }
   }
 
-  DataInputStream open(String path, long size) {
+  private DataInputStream open(String path, long size) {
     InputStream bytes =
         new InputStream() {
           private long position;

@@ -167,13 +167,10 @@ final class KafkaFiles {
   }
 
   /** With ZooKeeper, the broker writes the file again by itself. */
-  private @Nullable Fallback withTopicId(String path, String topic) throws IOException {
+  private Fallback withTopicId(String path, String topic) throws IOException {
     for (String directory : directories) {
-      List<String> names = files.names(directory, METADATA_LOG);
-      if (!names.isEmpty()) {
-        return TopicRecords.newestId(files, directory + "/" + METADATA_LOG, names, topic)
-            .map(Fallback.TopicId::new)
-            .orElse(null);
+      if (!files.names(directory, METADATA_LOG).isEmpty()) {
+        return new Fallback.TopicId(topic, directory);
       }
     }
     return without(path);

@@ -1,10 +1,11 @@
 package io.groundwork.agent.damage;
 
+import io.groundwork.agent.data.BatchHeader;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
 /** The kinds of files that consist of Kafka's record batches, each with a length and a checksum. */
@@ -14,43 +15,36 @@ enum RecordBatches implements DataFiles.Format {
   /** A snapshot of the metadata, which has a control batch at each end. */
   SNAPSHOT;
 
-  private static final int BEFORE_LENGTH = 12;
   private static final int SHORTEST = 14;
-  private static final int CONTROL = 0x20;
 
   @Override
   public Optional<String> problem(DataInputStream in, long size) throws IOException {
     boolean hasFooter = false;
     long position = 0;
     while (position < size) {
-      long offset = in.readLong();
-      int length = in.readInt();
-      if (this == SEGMENT && offset == 0 && length == 0 && hasOnlyZeros(in)) {
+      in.mark(BatchHeader.BYTES);
+      byte[] start = Arrays.copyOf(in.readNBytes(BatchHeader.BYTES), BatchHeader.BYTES);
+      in.reset();
+      BatchHeader header = new BatchHeader(ByteBuffer.wrap(start), 0);
+      in.readFully(start, 0, BatchHeader.PREFIX_BYTES);
+      if (this == SEGMENT && header.offset() == 0 && header.length() == 0 && hasOnlyZeros(in)) {
         return Optional.empty();
       }
-      if (length < SHORTEST) {
+      if (header.length() < SHORTEST) {
         return Optional.of("has no valid batch at byte " + position);
       }
-      if (position + BEFORE_LENGTH + length > size) {
+      long bytes = BatchHeader.PREFIX_BYTES + (long) header.length();
+      if (position + bytes > size) {
         return Optional.of(DataFiles.CUT + " in the batch at byte " + position);
       }
-      // The formats before Kafka 0.11 begin with their checksum, which covers the magic byte.
-      int first = in.readInt();
-      int magic = in.readByte();
-      boolean isOld = magic < 2;
-      Checksum checksum = isOld ? new CRC32() : new CRC32C();
-      int expected = isOld ? first : in.readInt();
-      int attributes = isOld ? magic : in.readUnsignedShort();
-      if (!isOld) {
-        checksum.update(attributes >> 8);
-      }
-      checksum.update(attributes);
-      DataFiles.update(checksum, in, length - (isOld ? 5 : 11));
-      if ((int) checksum.getValue() != expected) {
+      Checksum checksum = header.newChecksum();
+      in.skipNBytes(header.checkedFrom() - BatchHeader.PREFIX_BYTES);
+      DataFiles.update(checksum, in, bytes - header.checkedFrom());
+      if ((int) checksum.getValue() != header.checksum()) {
         return Optional.of(DataFiles.WRONG_CHECKSUM + " in the batch at byte " + position);
       }
-      hasFooter = position > 0 && (attributes & CONTROL) != 0;
-      position += BEFORE_LENGTH + length;
+      hasFooter = position > 0 && header.isControl();
+      position += bytes;
     }
     return this == SNAPSHOT && !hasFooter ? Optional.of(DataFiles.CUT) : Optional.empty();
   }

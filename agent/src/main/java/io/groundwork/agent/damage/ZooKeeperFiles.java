@@ -1,12 +1,12 @@
 package io.groundwork.agent.damage;
 
 import io.groundwork.agent.data.QuorumLogs;
+import io.groundwork.agent.data.TransactionLog;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.agent.query.DamagedFiles.Fallback;
 import io.groundwork.agent.query.DamagedFiles.Part;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +33,8 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
   private static final String VERSION = "version-2";
   private static final Pattern SNAPSHOT =
       Pattern.compile("snapshot\\.([0-9a-f]{1,15})(\\.gz|\\.snappy)?");
-  private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,15})");
   private static final QuorumLogs NOTED = new QuorumLogs("zookeeper.service");
-  private static final int LOG_MAGIC = 0x5a4b4c47;
   private static final int SEAL_BYTES = 13;
-  private static final int LONGEST_TRANSACTION = 64 << 20;
 
   List<DamagedFile> find() throws IOException {
     String data = directories.get(0);
@@ -49,7 +46,7 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
         .textProblem(id.path(), text -> text.strip().matches("[0-9]+"))
         .ifPresent(problem -> found.add(new DamagedFile(id.path(), problem, List.of(id), noId)));
     NavigableMap<Long, String> snapshots = byZxid(data, SNAPSHOT);
-    NavigableMap<Long, String> transactions = byZxid(logs, LOG);
+    NavigableMap<Long, String> transactions = byZxid(logs, TransactionLog.NAME);
     long zxid = Math.max(last(snapshots), last(transactions));
     found.addAll(epochs(data, zxid >> 32));
     List<DamagedFile> unreadable = new ArrayList<>();
@@ -89,7 +86,7 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
   List<String> gaps() throws IOException {
     String logs = directories.get(directories.size() - 1);
     Set<String> needed = new LinkedHashSet<>(isRunning ? files.deletedWhileOpen(NOTED) : List.of());
-    NavigableMap<Long, String> present = byZxid(logs, LOG);
+    NavigableMap<Long, String> present = byZxid(logs, TransactionLog.NAME);
     NavigableMap<Long, String> snapshots = byZxid(directories.get(0), SNAPSHOT);
     if (!present.isEmpty()) {
       needed.addAll(files.needed(NOTED, snapshots.values(), logs + "/" + VERSION));
@@ -173,30 +170,12 @@ record ZooKeeperFiles(DataFiles files, List<String> directories, boolean isRunni
         });
   }
 
-  /** After the header, each transaction has a checksum, a length, its bytes and the letter B. */
   private static Optional<String> logProblem(DataInputStream in, long size) throws IOException {
-    if (in.readInt() != LOG_MAGIC) {
-      return Optional.of("has no valid header");
-    }
-    in.readFully(new byte[12]);
-    try {
-      while (true) {
-        long expected = in.readLong();
-        int length = in.readInt();
-        if (length < 0 || length > LONGEST_TRANSACTION) {
-          return Optional.of("has a transaction without a valid length");
-        }
-        Adler32 checksum = new Adler32();
-        DataFiles.update(checksum, in, length);
-        if (length == 0 || in.readByte() != 'B') {
-          return Optional.empty();
-        }
-        if (expected != checksum.getValue()) {
-          return Optional.of(DataFiles.WRONG_CHECKSUM);
-        }
-      }
-    } catch (EOFException e) {
-      return Optional.empty();
-    }
+    return switch (TransactionLog.read(in, (transaction, position) -> true)) {
+      case NO_HEADER -> Optional.of("has no valid header");
+      case WRONG_LENGTH -> Optional.of("has a transaction without a valid length");
+      case WRONG_CHECKSUM -> Optional.of(DataFiles.WRONG_CHECKSUM);
+      case LAST_TRANSACTION, STOPPED_BY_VISITOR -> Optional.empty();
+    };
   }
 }

@@ -15,16 +15,6 @@ public record LogSegment(String directory, long baseOffset) {
   private static final Pattern NAME = Pattern.compile("0[0-9]{19}\\.log");
   private static final int CHUNK = 64 << 10;
 
-  // Positions in the header of a record batch.
-  private static final int LENGTH = 8;
-  private static final int AFTER_LENGTH = 12;
-  private static final int LEADER_EPOCH = 12;
-  private static final int MAGIC = 16;
-  private static final int LAST_OFFSET_DELTA = 23;
-  private static final int MAX_TIMESTAMP = 35;
-  private static final int PRODUCER_ID = 43;
-  private static final int HEADER = 51;
-
   /** Returns the segments among the sorted files of a partition, the oldest first. */
   public static List<LogSegment> among(String directory, List<String> names) {
     return names.stream()
@@ -133,23 +123,20 @@ public record LogSegment(String directory, long baseOffset) {
     ByteBuffer chunk = ByteBuffer.allocate(0);
     long chunkStart = from;
     long position = from;
-    while (position + MAGIC < size && newest < untilMillis) {
-      if (position + HEADER > chunkStart + chunk.limit()) {
+    while (position + BatchHeader.PREFIX_BYTES + 4 < size && newest < untilMillis) {
+      if (position + BatchHeader.BYTES > chunkStart + chunk.limit()) {
         chunk = ByteBuffer.wrap(Arrays.copyOf(node.readAt(file("log"), position, CHUNK), CHUNK));
         chunkStart = position;
       }
-      int at = (int) (position - chunkStart);
-      long length = chunk.getInt(at + LENGTH);
-      position += AFTER_LENGTH + length;
-      if (length <= 0 || position > size) {
+      BatchHeader header = new BatchHeader(chunk, (int) (position - chunkStart));
+      position += BatchHeader.PREFIX_BYTES + (long) header.length();
+      if (header.length() <= 0 || position > size) {
         break;
       }
-      // The formats before Kafka 0.11 begin with their last offset.
-      boolean isBatch = chunk.get(at + MAGIC) >= 2;
-      end = chunk.getLong(at) + (isBatch ? chunk.getInt(at + LAST_OFFSET_DELTA) : 0) + 1;
-      epoch = isBatch ? chunk.getInt(at + LEADER_EPOCH) : -1;
-      newest = Math.max(newest, isBatch ? chunk.getLong(at + MAX_TIMESTAMP) : -1);
-      producerId = Math.max(producerId, isBatch ? chunk.getLong(at + PRODUCER_ID) : -1);
+      end = header.nextOffset();
+      epoch = header.leaderEpoch();
+      newest = Math.max(newest, header.maxTimestamp());
+      producerId = Math.max(producerId, header.producerId());
     }
     return new Batches(end, epoch, newest, producerId);
   }

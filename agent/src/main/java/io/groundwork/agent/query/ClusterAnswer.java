@@ -1,6 +1,5 @@
 package io.groundwork.agent.query;
 
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ public sealed interface ClusterAnswer extends Answer {
   record Voters(Map<String, String> addresses) implements ClusterAnswer {}
 
   /** The ids of the topics in a metadata log, which is readable up to this offset. */
-  record StoredTopics(List<String> ids, long endOffset) implements ClusterAnswer {}
+  record StoredTopics(Map<String, String> idsByName, long endOffset) implements ClusterAnswer {}
 
   /**
    * The number of partitions that are being reassigned.

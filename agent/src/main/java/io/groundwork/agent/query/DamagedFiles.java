@@ -88,7 +88,11 @@ public record DamagedFiles(List<DamagedFile> files, List<String> unverified) imp
     /** It does without these files. */
     record Without(List<String> paths) implements Fallback {}
 
-    /** The damaged partition.metadata is written again, with this id. */
-    record TopicId(String id) implements Fallback {}
+    /**
+     * The damaged partition.metadata is written again, with the topic's id.
+     *
+     * @param metadataDirectory has the broker's metadata log, in which the id is
+     */
+    record TopicId(String topic, String metadataDirectory) implements Fallback {}
   }
 }

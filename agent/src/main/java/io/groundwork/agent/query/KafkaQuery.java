@@ -68,7 +68,9 @@ public sealed interface KafkaQuery<A extends Answer> extends NodeQuery<A>, NodeQ
   record StoredVoters(String directory, int timeoutMillis)
       implements KafkaQuery<ClusterAnswer.Voters>, ReadOnly<ClusterAnswer.Voters> {}
 
-  /** Reads the topics from a controller's metadata log. No request to it returns their ids. */
+  /**
+   * Reads the topics and their ids from the metadata log in a controller's or broker's directory.
+   */
   record StoredTopics(String directory, int timeoutMillis)
       implements KafkaQuery<ClusterAnswer.StoredTopics>, ReadOnly<ClusterAnswer.StoredTopics> {}
 

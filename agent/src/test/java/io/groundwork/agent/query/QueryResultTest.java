@@ -75,7 +75,7 @@ class QueryResultTest {
                     "/a/b",
                     "is empty",
                     List.of(new DamagedFiles.Part("/a", "b", DamagedFiles.Content.REPLICA)),
-                    new DamagedFiles.Fallback.TopicId("c"))),
+                    new DamagedFiles.Fallback.TopicId("c", "/d"))),
             List.of("d-0")),
         new ProcessHealth(
             new ProcessHealth.Use(1, 2),

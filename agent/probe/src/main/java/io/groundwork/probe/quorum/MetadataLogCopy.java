@@ -4,30 +4,27 @@ import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
 import io.groundwork.agent.recovery.QuorumStateFile;
-import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.message.VotersRecord;
+import org.apache.kafka.common.metadata.MetadataRecordType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.ControlRecordUtils;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -36,11 +33,10 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * segments up to the first batch that is missing or invalid.
  */
 public final class MetadataLogCopy {
-  private static final Pattern SNAPSHOT = Pattern.compile("([0-9]{20})-([0-9]{10})\\.checkpoint");
   private static final Pattern EPOCH = Pattern.compile("\"leaderEpoch\" *: *([0-9]{1,9})");
 
-  private final File log;
-  private final IntPredicate isWanted;
+  private final MetadataLog log;
+  private final Set<MetadataRecordType> wanted;
   private final PartitionRecords records = new PartitionRecords();
   private final Map<String, Long> files = new TreeMap<>();
   private final Map<Integer, String> voters = new TreeMap<>();
@@ -48,53 +44,61 @@ public final class MetadataLogCopy {
   private LogEnd end = LogEnd.NONE;
   private boolean hasFooter;
 
-  private MetadataLogCopy(String directory, IntPredicate isWanted) {
-    this.log = new File(directory, "__cluster_metadata-0");
-    this.isWanted = isWanted;
+  private MetadataLogCopy(String directory, Set<MetadataRecordType> wanted) {
+    this.log = MetadataLog.in(directory);
+    this.wanted = wanted;
   }
 
   public static MetadataCopy read(String directory) throws UnansweredException {
-    return new MetadataLogCopy(directory, type -> true).answer();
+    return new MetadataLogCopy(directory, PartitionRecords.TYPES).answer();
   }
 
   /** Reads only the topics, which needs little memory also in a large cluster. */
   public static ClusterAnswer.StoredTopics topics(String directory) throws UnansweredException {
-    MetadataLogCopy copy = new MetadataLogCopy(directory, PartitionRecords::isOfTopic);
+    MetadataLogCopy copy = new MetadataLogCopy(directory, PartitionRecords.TYPES_OF_TOPICS);
     long endOffset = copy.answer().end().offset();
     return new ClusterAnswer.StoredTopics(copy.records.topicIds(), endOffset);
+  }
+
+  /** Returns the partition epochs by topic and partition, which no request of Kafka returns. */
+  public static Map<String, Map<Integer, Integer>> partitionEpochs(String directory)
+      throws UnansweredException {
+    MetadataLogCopy copy = new MetadataLogCopy(directory, PartitionRecords.TYPES);
+    List<File> segments = copy.log.segments();
+    MetadataCopy unusedAnswer = copy.answer();
+    if (!segments.isEmpty() && !copy.files.containsKey(segments.get(0).getPath())) {
+      throw new UnansweredException(copy.log.folder() + " cannot be read up to its end", false);
+    }
+    return copy.records.partitionEpochs();
   }
 
   private MetadataCopy answer() throws UnansweredException {
     try {
       return read();
-    } catch (IOException e) {
-      // A running process deletes old files, so the next attempt may succeed.
-      throw new UnansweredException(log + " cannot be read: " + ClientErrors.describe(e), false);
+    } catch (IOException | KafkaException e) {
+      throw MetadataLog.unreadable(log.folder(), e);
     }
   }
 
   private MetadataCopy read() throws IOException {
-    if (Files.notExists(log.toPath())) {
-      return MetadataCopy.unusable(0, log + " is gone");
+    if (Files.notExists(log.folder().toPath())) {
+      return MetadataCopy.unusable(0, log.folder() + " is gone");
     }
-    if (log.list() == null) {
+    if (log.folder().list() == null) {
       throw new IOException("it cannot be listed");
     }
-    for (File snapshot : MetadataLogVoters.newestFirst(log, ".checkpoint")) {
-      Matcher name = SNAPSHOT.matcher(snapshot.getName());
-      if (name.matches()) {
-        if (!readBatches(snapshot, this::applyOfSnapshot) || !hasFooter) {
-          return MetadataCopy.unusable(votedEpoch(), snapshot + " is damaged");
-        }
-        end = new LogEnd(Integer.parseInt(name.group(2)), Long.parseLong(name.group(1)));
-        break;
+    File snapshot = log.snapshots().stream().findFirst().orElse(null);
+    if (snapshot != null) {
+      if (!readBatches(snapshot, this::applyOfSnapshot) || !hasFooter) {
+        return MetadataCopy.unusable(votedEpoch(), snapshot + " is damaged");
       }
+      end = new LogEnd(Integer.parseInt(snapshot.getName().substring(21, 31)), offset(snapshot));
     }
-    List<File> segments = MetadataLogVoters.newestFirst(log, ".log");
+    List<File> segments = log.segments();
     for (int i = segments.size() - 1; i >= 0; i--) {
-      boolean isInSnapshot = i > 0 && baseOffset(segments.get(i - 1)) <= end.offset();
+      boolean isInSnapshot = i > 0 && offset(segments.get(i - 1)) <= end.offset();
       if (!isInSnapshot
-          && (baseOffset(segments.get(i)) > end.offset()
+          && (offset(segments.get(i)) > end.offset()
               || !readBatches(segments.get(i), this::applyOfSegment))) {
         break;
       }
@@ -103,7 +107,7 @@ public final class MetadataLogCopy {
       electors.addAll(QuorumStateFile.staticVoters(quorumState()));
     }
     return end.offset() == 0
-        ? MetadataCopy.unusable(votedEpoch(), log + " has no readable records")
+        ? MetadataCopy.unusable(votedEpoch(), log.folder() + " has no readable records")
         : new MetadataCopy(
             end,
             Math.max(end.leaderEpoch(), votedEpoch()),
@@ -114,12 +118,13 @@ public final class MetadataLogCopy {
             null);
   }
 
-  private static long baseOffset(File segment) {
-    return Long.parseLong(segment.getName().substring(0, 20));
+  /** Returns the first offset of a segment, or the one after a snapshot. */
+  private static long offset(File file) {
+    return Long.parseLong(file.getName().substring(0, 20));
   }
 
   private String quorumState() throws IOException {
-    Path state = log.toPath().resolve("quorum-state");
+    Path state = log.folder().toPath().resolve("quorum-state");
     return Files.exists(state) ? Files.readString(state, StandardCharsets.ISO_8859_1) : "";
   }
 
@@ -130,21 +135,15 @@ public final class MetadataLogCopy {
 
   /** Visits the valid batches at the start of a file, and returns whether nothing else follows. */
   private boolean readBatches(File file, Consumer<RecordBatch> visitor) throws IOException {
-    long valid = 0;
+    AtomicLong valid = new AtomicLong();
     long size;
-    try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ)) {
-      size = channel.size();
-      ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, size);
-      for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
-        batch.ensureValid();
-        visitor.accept(batch);
-        valid += batch.sizeInBytes();
-      }
+    try {
+      size = MetadataLog.read(file, visitor.andThen(batch -> valid.addAndGet(batch.sizeInBytes())));
     } catch (CorruptRecordException e) {
       size = -1;
     }
-    files.put(file.getPath(), valid);
-    return valid == size;
+    files.put(file.getPath(), valid.get());
+    return valid.get() == size;
   }
 
   private void applyOfSnapshot(RecordBatch batch) {
@@ -161,11 +160,7 @@ public final class MetadataLogCopy {
 
   private void apply(RecordBatch batch, Record record) {
     if (!batch.isControlBatch()) {
-      ByteBuffer value = record.value();
-      int type = MetadataRecords.type(value);
-      if (isWanted.test(type)) {
-        records.apply(type, value);
-      }
+      records.apply(MetadataLog.message(record, wanted));
       return;
     }
     ControlRecordType type = ControlRecordType.parse(record.key());

@@ -1,5 +1,6 @@
 package io.groundwork.probe.zookeeper;
 
+import io.groundwork.agent.data.TransactionLog;
 import io.groundwork.agent.query.LogEnd;
 import io.groundwork.agent.query.RecoveryAnswer.MetadataCopy;
 import io.groundwork.agent.query.RecoveryQuery;
@@ -39,10 +40,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 public final class ZkDataFiles {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.([0-9a-f]{1,15})(\\..+)?");
-  private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,15})");
   private static final int SNAPSHOT_MAGIC = 0x5a4b534e;
-  private static final int LOG_MAGIC = 0x5a4b4c47;
-  private static final int LONGEST_RECORD = 64 << 20;
 
   private final Path data;
   private final Path logs;
@@ -80,7 +78,7 @@ public final class ZkDataFiles {
       return MetadataCopy.unusable(
           known, data + (Files.exists(data) ? " has no valid snapshot" : " is gone"));
     }
-    NavigableMap<Long, Path> all = byZxid(logs, LOG);
+    NavigableMap<Long, Path> all = byZxid(logs, TransactionLog.NAME);
     for (Path log : all.tailMap(Objects.requireNonNullElse(all.floorKey(zxid), 0L)).values()) {
       if (!readLog(log)) {
         break;
@@ -127,7 +125,9 @@ public final class ZkDataFiles {
       InputStream plain = decompressed(file.toString(), raw);
       var checked = new CheckedInputStream(new BufferedInputStream(plain), new Adler32());
       BinaryInputArchive in = archive(checked);
-      if (magic(in) != SNAPSHOT_MAGIC) {
+      FileHeader header = new FileHeader();
+      header.deserialize(in, "");
+      if (header.getMagic() != SNAPSHOT_MAGIC) {
         return false;
       }
       skipSessionsAndAcls(in);
@@ -167,30 +167,16 @@ public final class ZkDataFiles {
 
   /** Applies the valid transactions of a log, and returns whether the next log may continue it. */
   private boolean readLog(Path file) throws IOException {
-    long valid = 0;
     try (var stream = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      if (magic(archive(stream)) != LOG_MAGIC) {
-        return false;
-      }
-      valid = 16;
-      while (true) {
-        long expected = stream.readLong();
-        int length = stream.readInt();
-        if (length <= 0 || length > LONGEST_RECORD) {
-          return length == 0;
-        }
-        byte[] bytes = stream.readNBytes(length);
-        Adler32 checksum = new Adler32();
-        checksum.update(bytes);
-        if (stream.readByte() != 'B') {
-          return true; // The member has crashed while it wrote this one.
-        }
-        if (checksum.getValue() != expected || !apply(bytes)) {
-          return false;
-        }
-        valid += Long.BYTES + Integer.BYTES + length + 1;
-        files.put(file.toString(), valid);
-      }
+      TransactionLog.Visitor visitor =
+          (transaction, position) -> {
+            boolean follows = apply(transaction);
+            if (follows) {
+              files.put(file.toString(), position);
+            }
+            return follows;
+          };
+      return TransactionLog.read(stream, visitor) == TransactionLog.End.LAST_TRANSACTION;
     } catch (EOFException e) {
       return true;
     }
@@ -214,12 +200,6 @@ public final class ZkDataFiles {
   }
 
   static BinaryInputArchive archive(InputStream in) {
-    return new BinaryInputArchive(new DataInputStream(in), LONGEST_RECORD, 0);
-  }
-
-  private static int magic(BinaryInputArchive in) throws IOException {
-    FileHeader header = new FileHeader();
-    header.deserialize(in, "");
-    return header.getMagic();
+    return new BinaryInputArchive(new DataInputStream(in), TransactionLog.LONGEST_RECORD, 0);
   }
 }

@@ -1,6 +1,7 @@
 package io.groundwork.probe.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.LogEnd;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.LeaderChangeMessage;
 import org.apache.kafka.common.message.SnapshotFooterRecord;
 import org.apache.kafka.common.message.VotersRecord;
+import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.ProducerIdsRecord;
@@ -175,6 +177,52 @@ class MetadataLogCopyTest {
             new RemoveTopicRecord().setTopicId(ORDERS),
             new TopicRecord().setName("orders").setTopicId(again)));
     assertThat(MetadataLogCopy.topics(directory.toString()))
-        .isEqualTo(new ClusterAnswer.StoredTopics(List.of(again.toString()), 4));
+        .isEqualTo(new ClusterAnswer.StoredTopics(Map.of("orders", again.toString()), 4));
+  }
+
+  @Test
+  void onlyChangesAfterTheNewestSnapshotAddToItsPartitionEpochs() throws Exception {
+    assertThat(MetadataLogCopy.partitionEpochs(directory.toString())).isEmpty();
+    ApiMessage partition =
+        new PartitionRecord().setPartitionId(0).setTopicId(ORDERS).setPartitionEpoch(5);
+    write(SNAPSHOT, batch(0, 4, TOPIC, partition), footer());
+    write("00000000000000000049.log", batch(49, 4, change()), batch(50, 4, change()));
+    write("00000000000000000051.log", batch(51, 4, change(), new NoOpRecord()));
+
+    assertThat(MetadataLogCopy.partitionEpochs(directory.toString()))
+        .isEqualTo(Map.of("orders", Map.of(0, 7)));
+
+    write("00000000000000000060.log", batch(60, 4, change()));
+    assertThatThrownBy(() -> MetadataLogCopy.partitionEpochs(directory.toString()))
+        .hasMessageEndingWith("cannot be read up to its end");
+  }
+
+  @Test
+  void aTopicThatWasCreatedAgainBeginsWithNewPartitionEpochs() throws Exception {
+    Uuid again = new Uuid(7, 2);
+    write(
+        FIRST,
+        batch(0, 1, TOPIC, PARTITION, change(), new RemoveTopicRecord().setTopicId(ORDERS)),
+        batch(
+            4,
+            1,
+            new TopicRecord().setName("orders").setTopicId(again),
+            new PartitionRecord().setPartitionId(0).setTopicId(again).setPartitionEpoch(0)));
+
+    assertThat(MetadataLogCopy.partitionEpochs(directory.toString()))
+        .isEqualTo(Map.of("orders", Map.of(0, 0)));
+  }
+
+  @Test
+  void aRecordOfANewerKafkaIsRefusedOnlyIfItsTypeIsNeeded() throws Exception {
+    byte[] partitionRecord = {1, 3, 99, 0};
+    write(
+        FIRST,
+        batch(0, 1, TOPIC),
+        MemoryRecords.withRecords(1, Compression.NONE, 1, new SimpleRecord(partitionRecord)));
+
+    assertThat(MetadataLogCopy.topics(directory.toString()).idsByName()).containsKey("orders");
+    assertThatThrownBy(this::read)
+        .hasMessageContaining("version 99, which needs a newer Groundwork");
   }
 }

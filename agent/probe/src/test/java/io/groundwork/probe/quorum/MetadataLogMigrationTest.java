@@ -37,7 +37,7 @@ class MetadataLogMigrationTest {
   }
 
   private MigrationAnswer.LogState read() throws UnansweredException {
-    return MetadataLogMigration.read(directory.toString());
+    return MetadataLog.in(directory.toString()).migration();
   }
 
   @Test

@@ -43,7 +43,7 @@ class MetadataLogVotersTest {
   }
 
   private Answer read() throws UnansweredException {
-    return MetadataLogVoters.read(directory.toString());
+    return MetadataLog.in(directory.toString()).voters();
   }
 
   private Path file(String name) throws IOException {

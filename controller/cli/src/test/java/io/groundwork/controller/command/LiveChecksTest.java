@@ -8,19 +8,16 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.agent.resource.archive.ForeignFiles;
 import io.groundwork.controller.command.status.StatusOperation;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.FakeSession;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.history.RunLogs;
-import io.groundwork.inventory.Host;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -53,12 +50,10 @@ class LiveChecksTest {
   void setUp() {
     scenario.phase(keeper, "Configure", CONFIGURATION, new Sysctl("vm.swappiness", "1"));
     keeper.liveChecks =
-        new LiveChecks() {
-          @Override
-          public void checkValues(NodeQueries nodeQueries, Findings findings) {
-            Optional.ofNullable(answers.poll()).ifPresent(findings::add);
-          }
-        };
+        LiveChecks.of(
+            LiveCheck.VALUES.check(
+                (nodeQueries, findings) ->
+                    Optional.ofNullable(answers.poll()).ifPresent(findings::add)));
   }
 
   private int run(String command) {
@@ -88,13 +83,11 @@ class LiveChecksTest {
     scenario.phase(keeper, "Plug-ins", jar);
     node.differs(isJarGone ? jar : CONFIGURATION, "file");
     keeper.liveChecks =
-        new LiveChecks() {
-          @Override
-          public void checkStart(
-              Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
-            new HostCheck(findings, "a", "property-class").error("missing", "no start", "Add it.");
-          }
-        };
+        LiveChecks.of(
+            LiveCheck.START.check(
+                (start, findings) ->
+                    new HostCheck(findings, "a", "property-class")
+                        .error("missing", "no start", "Add it.")));
 
     assertThat(run("install")).isEqualTo(exit);
     assertThat(scenario.journal.of("apply")).hasSize(isJarGone ? 1 : 0);

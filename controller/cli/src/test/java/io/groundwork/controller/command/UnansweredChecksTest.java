@@ -3,7 +3,7 @@ package io.groundwork.controller.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.component.DeferredCheck;
-import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.engine.FakeSession;
@@ -49,12 +49,9 @@ class UnansweredChecksTest extends InstallScenario {
   @BeforeEach
   void addCheck() {
     scenario.components.get("keeper").liveChecks =
-        new LiveChecks() {
-          @Override
-          public void checkMembers(NodeQueries nodeQueries, Findings findings) {
-            findings.addOrDefer(new AllListed(), nodeQueries);
-          }
-        };
+        LiveChecks.of(
+            LiveCheck.MEMBERS.check(
+                (nodeQueries, findings) -> findings.addOrDefer(new AllListed(), nodeQueries)));
   }
 
   @ParameterizedTest

@@ -43,6 +43,10 @@ public final class Findings {
     all.add(finding);
   }
 
+  public void addAll(List<Finding> findings) {
+    all.addAll(findings);
+  }
+
   /**
    * Adds a sentence to the question before the change: a loss that only a warning names.
    *
@@ -52,12 +56,12 @@ public final class Findings {
     losses.add(sentence);
   }
 
-  /** Adds a result of {@link LiveChecks#checkChanges} that is shown although it needs no action. */
+  /** Adds a result at {@link LiveCheck#CHANGES} that is shown although it needs no action. */
   public void addNote(String text) {
     notes.add(text);
   }
 
-  /** Runs a check of {@link LiveChecks#checkMembers}. Without an answer, install repeats it. */
+  /** Runs a check at {@link LiveCheck#MEMBERS}. Without an answer, install repeats it. */
   public void addOrDefer(DeferredCheck check, NodeQueries nodeQueries) {
     deferrable.add(check);
     try {

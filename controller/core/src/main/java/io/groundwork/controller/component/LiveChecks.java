@@ -1,16 +1,11 @@
 package io.groundwork.controller.component;
 
-import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.StatusLine;
-import io.groundwork.inventory.Host;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LiveChecks {
   /** No checks. */
-  LiveChecks NONE = new LiveChecks() {};
+  LiveChecks NONE = List::of;
 
   /** The name of the check that a service answers. */
   String NO_ANSWER = "no-answer";
@@ -33,56 +28,26 @@ public interface LiveChecks {
     return finding.check().equals(NO_ANSWER) && finding.fixedByInstall();
   }
 
-  /** Returns checks that consist of {@link #checkEdits} alone. */
-  static LiveChecks ofEdits(BiConsumer<NodeQueries, Findings> check) {
-    return new LiveChecks() {
-      @Override
-      public void checkEdits(NodeQueries nodeQueries, Findings findings) {
-        check.accept(nodeQueries, findings);
-      }
-    };
+  static LiveChecks of(LiveCheck<?>... checks) {
+    return () -> List.of(checks);
   }
 
-  /**
-   * Checks that the running cluster can follow the inventory, before anything is planned. A cluster
-   * that does not answer is no error here: install may repair it.
-   */
-  default void checkEdits(NodeQueries nodeQueries, Findings findings) {}
+  List<LiveCheck<?>> all();
 
-  /**
-   * Checks that the running cluster has no members that the inventory lacks, and that all are ready
-   * for a migration that it asks for. Commands that remove or replace a member skip this.
-   */
-  default void checkMembers(NodeQueries nodeQueries, Findings findings) {}
+  /** Returns the checks of a moment in their order, so that they can run at the same time. */
+  @SuppressWarnings("unchecked") // A moment has one type of subject.
+  default <S> List<Consumer<Findings>> at(LiveCheck.Moment<S> moment, S subject) {
+    return all().stream()
+        .filter(check -> check.moment() == moment)
+        .<Consumer<Findings>>map(
+            check -> found -> ((LiveCheck<S>) check).body().accept(subject, found))
+        .toList();
+  }
 
-  /**
-   * Reports what the changes of a plan would cost, before anything is changed. An error stops the
-   * run.
-   *
-   * @param drifted the resources of the component that the plan changes; at least one
-   */
-  default void checkChanges(
-      Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {}
-
-  /**
-   * Refuses changes that would break the services of other components, also of those that the
-   * inventory or the run leaves out. Runs together with {@link #checkChanges}.
-   *
-   * @param isInRun whether the run applies a component, given first, on a host
-   */
-  default void checkDependants(
-      Map<Resource, Drift> drifted,
-      BiPredicate<String, String> isInRun,
-      NodeQueries nodeQueries,
-      Findings findings) {}
-
-  /**
-   * Checks that the service on a host would start, before anything is changed.
-   *
-   * @param deleted the files that the run will delete there
-   */
-  default void checkStart(
-      Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {}
+  /** Runs the checks of a moment, one after the other. */
+  default <S> void run(LiveCheck.Moment<S> moment, S subject, Findings findings) {
+    at(moment, subject).forEach(check -> check.accept(findings));
+  }
 
   /**
    * Returns phases that stop services or delete files which the inventory no longer has, if nothing
@@ -90,37 +55,6 @@ public interface LiveChecks {
    * one of its hosts.
    */
   default List<Phase> stopUnusedServices(NodeQueries nodeQueries, Findings findings) {
-    return List.of();
-  }
-
-  /** Compares the values that the services use with the inventory. */
-  default void checkValues(NodeQueries nodeQueries, Findings findings) {}
-
-  /** Checks that the services still use all their data directories. */
-  default void checkDirectories(NodeQueries nodeQueries, Findings findings) {}
-
-  /** Checks that the work which the services were given has not failed. Plan does not ask. */
-  default void checkWork(NodeQueries nodeQueries, Findings findings) {}
-
-  /**
-   * Checks the part of that work which a restart of any member of the cluster can end for good. The
-   * facts may be those from before the change.
-   */
-  default void checkTasks(NodeQueries nodeQueries, Findings findings) {}
-
-  /**
-   * Checks what a change must not wait for: that a cluster could take the place of another, or that
-   * the exports are in force. Only status and verify ask. Both also show what passes.
-   */
-  default void checkReadiness(NodeQueries nodeQueries, Findings findings) {}
-
-  /** Checks what only the host itself shows. Only status and verify ask, all hosts at once. */
-  default List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
-    return List.of();
-  }
-
-  /** Returns the errors of {@link #checkOnHost} of which a change warns at its end, as warnings. */
-  default List<Finding> warningsOnHost(Host host, NodeQueries nodeQueries) {
     return List.of();
   }
 

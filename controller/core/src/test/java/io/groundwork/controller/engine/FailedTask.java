@@ -1,14 +1,15 @@
 package io.groundwork.controller.engine;
 
-import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.report.Event;
+import java.util.List;
 
 /** The checks of a component with a task that has failed. */
 public final class FailedTask implements LiveChecks {
   @Override
-  public void checkTasks(NodeQueries nodeQueries, Findings findings) {
-    findings.add(Event.Finding.error(null, "task", "it has failed", "", ""));
+  public List<LiveCheck<?>> all() {
+    Event.Finding failed = Event.Finding.error(null, "task", "it has failed", "", "");
+    return List.of(LiveCheck.TASKS.check((queries, findings) -> findings.add(failed)));
   }
 }

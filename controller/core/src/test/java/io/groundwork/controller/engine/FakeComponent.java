@@ -6,7 +6,6 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.ClusteredComponent;
@@ -14,6 +13,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberRecovery;
@@ -31,7 +31,6 @@ import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,30 +79,15 @@ public class FakeComponent implements InstalledValues, StorageProvider {
   public final List<Finding> sourceFindings = new ArrayList<>();
   public final List<String> losses = new ArrayList<>();
   public LiveChecks liveChecks =
-      new LiveChecks() {
-        @Override
-        public void checkEdits(NodeQueries nodeQueries, Findings into) {
-          editFindings.forEach(into::add);
-        }
-
-        @Override
-        public void checkMembers(NodeQueries nodeQueries, Findings into) {
-          memberFindings.forEach(into::add);
-        }
-
-        @Override
-        public void checkChanges(
-            Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings into) {
-          changeFindings.forEach(into::add);
-          losses.forEach(into::addLoss);
-        }
-
-        @Override
-        public void checkStart(
-            Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings into) {
-          startFindings.forEach(into::add);
-        }
-      };
+      LiveChecks.of(
+          LiveCheck.EDITS.check((nodeQueries, into) -> editFindings.forEach(into::add)),
+          LiveCheck.MEMBERS.check((nodeQueries, into) -> memberFindings.forEach(into::add)),
+          LiveCheck.CHANGES.check(
+              (changes, into) -> {
+                changeFindings.forEach(into::add);
+                losses.forEach(into::addLoss);
+              }),
+          LiveCheck.START.check((start, into) -> startFindings.forEach(into::add)));
   public Function<PlanContext, LiveChecks> liveChecksOf = hosts -> liveChecks;
   public Function<RunControl, LiveStages> liveStages = run -> LiveStages.NONE;
 

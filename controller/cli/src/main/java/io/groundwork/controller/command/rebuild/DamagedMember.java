@@ -14,16 +14,26 @@ import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A member with damaged files, and the ways forward if no other member can give it a copy. */
-record DamagedMember(String component, FileDamage damage, boolean isServing) {
+/**
+ * A member with damaged files, and the ways forward if no other member can give it their content.
+ *
+ * @param topicIds from its own metadata log, by name; empty unless a damaged file needs one
+ */
+record DamagedMember(
+    String component, FileDamage damage, boolean isServing, Map<String, String> topicIds) {
   /** What a host reports gets into a shell command only if it needs no quotes. */
   private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
+
+  DamagedMember stopped() {
+    return new DamagedMember(component, damage, false, topicIds);
+  }
 
   /** Returns what must be set aside, in its order. A folder takes the files in it along. */
   List<Part> parts() {
@@ -98,15 +108,15 @@ record DamagedMember(String component, FileDamage damage, boolean isServing) {
     return steps;
   }
 
-  private static List<String> commands(DamagedFile file) {
+  private List<String> commands(DamagedFile file) {
     if (file.fallback() instanceof Fallback.Without without && arePlain(without.paths())) {
       return without.paths().stream().map(path -> "mv " + path + " " + path + ".damaged").toList();
     }
-    if (file.fallback() instanceof Fallback.TopicId topic
-        && arePlain(List.of(topic.id(), file.path()))) {
-      return List.of("printf 'version: 0\\ntopic_id: " + topic.id() + "' > " + file.path());
-    }
-    return List.of();
+    String id =
+        file.fallback() instanceof Fallback.TopicId lost ? topicIds.get(lost.topic()) : null;
+    return id != null && arePlain(List.of(id, file.path()))
+        ? List.of("printf 'version: 0\\ntopic_id: " + id + "' > " + file.path())
+        : List.of();
   }
 
   private static boolean arePlain(List<String> words) {

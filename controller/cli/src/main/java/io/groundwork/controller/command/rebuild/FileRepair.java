@@ -73,7 +73,7 @@ record FileRepair(
       requireStopGates(member);
       stages.applyIfDrifted(hosts, List.of(stop(member)));
       new GateRunner(context).requireOpen(recovery(member).deregisteredGates());
-      requireCopies(List.of(new DamagedMember(member.component(), member.damage(), false)), false);
+      requireCopies(List.of(member.stopped()), false);
       FilesSetAside files = setAside(member);
       stages.applyIfDrifted(hosts, List.of(phase(member, "Set aside", files)));
       reportPlaces(member, files);

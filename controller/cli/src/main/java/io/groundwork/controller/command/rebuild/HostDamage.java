@@ -4,8 +4,10 @@ import io.groundwork.agent.facts.FactAnswer;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.ClusterAnswer.StoredTopics;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DamagedFiles.Segments;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.FileDamage;
 import io.groundwork.controller.component.PlanContext;
@@ -89,7 +91,23 @@ record HostDamage(List<DamagedMember> members) {
       FileDamage damage = new FileDamage(host.name(), unit, found.files());
       return found.files().isEmpty()
           ? Optional.empty()
-          : Optional.of(new DamagedMember(component, damage, facts.isListening(unit)));
+          : Optional.of(
+              new DamagedMember(component, damage, facts.isListening(unit), topicIds(found)));
+    }
+
+    /** Without an answer, the advice is to restore the files that lack their topic's id. */
+    private Map<String, String> topicIds(DamagedFiles found) {
+      for (DamagedFiles.DamagedFile file : found.files()) {
+        if (file.fallback() instanceof DamagedFiles.Fallback.TopicId lost) {
+          var query =
+              new KafkaQuery.StoredTopics(lost.metadataDirectory(), (int) SEARCH.toMillis());
+          return context
+              .sessionPool()
+              .ask(host.name(), query)
+              .mapOrElse(StoredTopics::idsByName, Map.of());
+        }
+      }
+      return Map.of();
     }
 
     /** A directory that cannot be read is judged by the review, and by the start. */

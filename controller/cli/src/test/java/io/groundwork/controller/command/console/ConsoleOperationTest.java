@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -69,6 +70,11 @@ class ConsoleOperationTest {
     keeper.dataDirectories.addAll(List.of("/data/1", "/data/2"));
     keeper.liveChecks =
         new LiveChecks() {
+          @Override
+          public List<LiveCheck<?>> all() {
+            return List.of();
+          }
+
           @Override
           public List<StatusLine> describeUse(NodeQueries nodeQueries) {
             return List.of(

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -165,7 +166,7 @@ class FailoverLossesTest extends MirrorCommands {
     Findings findings = new Findings();
     PlanContextBuilder.component(Worker.NAME)
         .liveChecks(clusters.standby.planContext())
-        .checkReadiness(clusters, findings);
+        .run(LiveCheck.READINESS, clusters, findings);
     return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
   }
 

@@ -4,12 +4,15 @@ import static io.groundwork.controller.engine.RunScenario.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.DamagedFiles.Content;
 import io.groundwork.agent.query.DamagedFiles.DamagedFile;
 import io.groundwork.agent.query.DamagedFiles.Fallback;
 import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.query.HostAnswer;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.FilesSetAside;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
@@ -48,6 +51,7 @@ class FileRepairTest {
   private final AtomicReference<Verdict> serving = new AtomicReference<>(new Verdict.Pass("up"));
   private FakeComponent keeper;
   private FakeSession c;
+  private Answer topics = new ClusterAnswer.StoredTopics(Map.of("orders", "abc"), 9);
 
   private record Serving(AtomicReference<Verdict> says) implements Gate {
     @Override
@@ -92,9 +96,12 @@ class FileRepairTest {
     keeper.recovery.deregisteredGates.add(scenario.open("keeper", "gone", null));
     c = scenario.nodes.get("c");
     DamagedFile file =
-        new DamagedFile(FILE, "is empty", List.of(REPLICA), new Fallback.TopicId("abc"));
+        new DamagedFile(
+            FILE, "is empty", List.of(REPLICA), new Fallback.TopicId("orders", "/data"));
     c.damage = query -> new DamagedFiles(List.of(file), List.of());
-    c.answers = query -> new HostAnswer.Listings(Map.of());
+    c.answers =
+        query ->
+            query instanceof KafkaQuery.StoredTopics ? topics : new HostAnswer.Listings(Map.of());
     Service.ServiceStopped stop = new Service.ServiceStopped(KEEPER.unit());
     c.differs(stop, "running");
     c.differs(new FilesSetAside(KEEPER.unit(), List.of(), ""), "place");
@@ -140,6 +147,18 @@ class FileRepairTest {
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(scenario.journal.of("apply")).isEmpty();
     assertThat(actions()).anyMatch(text -> text.contains("topic_id: abc' > " + FILE));
+  }
+
+  @Test
+  void withoutTheIdOfItsTopicTheFileMustBeRestored() {
+    others.set(new Verdict.Never("no majority"));
+    topics = new Answer.Failure("the metadata log cannot be read", true);
+
+    rebuild();
+
+    assertThat(actions())
+        .anyMatch(text -> text.contains(FILE))
+        .noneMatch(text -> text.contains("topic_id"));
   }
 
   @Test

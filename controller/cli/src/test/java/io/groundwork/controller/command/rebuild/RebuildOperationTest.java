@@ -9,11 +9,9 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.KafkaTopics.Part;
 import io.groundwork.agent.resource.KafkaTopics.Route;
-import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
-import io.groundwork.agent.resource.drift.Drift;
-import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
@@ -28,7 +26,6 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report.HostStates;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -249,13 +246,12 @@ class RebuildOperationTest {
   @Test
   void aChangeThatInstallWouldRefuseIsRefused() {
     scenario.components.get("keeper").liveChecks =
-        new LiveChecks() {
-          @Override
-          public void checkChanges(
-              Map<Resource, Drift> drifted, NodeQueries queries, Findings findings) {
-            findings.add(RollingRestartPolicy.missingData("c", "keeps less", "lost", "restore it"));
-          }
-        };
+        LiveChecks.of(
+            LiveCheck.CHANGES.check(
+                (changes, findings) ->
+                    findings.add(
+                        RollingRestartPolicy.missingData(
+                            "c", "keeps less", "lost", "restore it"))));
     run(NEW);
 
     assertThat(scenario.exit()).isEqualTo(3);

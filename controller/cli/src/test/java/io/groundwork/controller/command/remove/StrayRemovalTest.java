@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +92,11 @@ class StrayRemovalTest {
     Map<Class<?>, Answer> fixed =
         Map.of(
             KafkaQuery.StoredTopics.class,
-            new ClusterAnswer.StoredTopics(liveIds, readableOffset),
+            new ClusterAnswer.StoredTopics(
+                liveIds.stream()
+                    .distinct()
+                    .collect(Collectors.toMap(id -> "name of " + id, id -> id)),
+                readableOffset),
             KafkaQuery.TopicValues.class,
             new ClusterAnswer.TopicValues(Map.of()),
             KafkaQuery.OfflineDirectories.class,

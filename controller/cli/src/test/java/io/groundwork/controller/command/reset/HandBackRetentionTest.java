@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember.Stage;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.FormerProcessBuilder;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -77,7 +78,11 @@ class HandBackRetentionTest {
     HandBack handBack = new HandBack(component + ".service", accepted);
     PlanContextBuilder.component(component)
         .liveChecks(cluster.planContext())
-        .checkChanges(Map.of(handBack, Drift.of("restart", "", "")), nodes, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(
+                Map.of(handBack, Drift.of("restart", "", "")), (name, each) -> true, nodes),
+            findings);
     return findings.all();
   }
 

@@ -7,9 +7,8 @@ import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.UnreadablePath;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
-import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
@@ -270,15 +269,15 @@ class StatusCommandTest {
     scenario.nodes.get("a").facts.listener(1, "keeper.service");
     AtomicInteger asked = new AtomicInteger();
     keeper.liveChecks =
-        new LiveChecks() {
-          @Override
-          public void checkValues(NodeQueries nodeQueries, Findings findings) {
-            if (asked.incrementAndGet() <= times) {
-              findings.add(
-                  MissingAnswer.finding("a", "the values", new Answer.Failure("no", isDenied)));
-            }
-          }
-        };
+        LiveChecks.of(
+            LiveCheck.VALUES.check(
+                (nodeQueries, findings) -> {
+                  if (asked.incrementAndGet() <= times) {
+                    findings.add(
+                        MissingAnswer.finding(
+                            "a", "the values", new Answer.Failure("no", isDenied)));
+                  }
+                }));
 
     assertThat(status()).filteredOn(line -> line.subject().equals("no-answer")).hasSize(times - 1);
     assertThat(scenario.exit()).isEqualTo(exit);

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.PlanCommand;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -60,7 +61,10 @@ class OwnedAccountsAndPortsTest {
     Findings findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.hosts.planContext())
-        .checkDependants(Map.of(), (component, host) -> host.equals(limit), cluster, findings);
+        .run(
+            LiveCheck.DEPENDANTS,
+            new LiveCheck.Changes(Map.of(), (component, host) -> host.equals(limit), cluster),
+            findings);
     return InstalledConnect.texts(findings.all());
   }
 
@@ -304,7 +308,7 @@ class OwnedAccountsAndPortsTest {
 
     PlanContextBuilder.component(Worker.NAME)
         .liveChecks(cluster.hosts.planContext())
-        .checkWork(cluster, findings);
+        .run(LiveCheck.WORK, cluster, findings);
 
     assertThat(findings.all()).hasSize(errors).allMatch(each -> each.check().equals("port-closed"));
   }

@@ -1,9 +1,8 @@
 package io.groundwork.controller.component.kafkaconnect;
 
 import io.groundwork.agent.query.ConnectorState;
-import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 
 /** The checks that ask the workers. */
 record ConnectLiveChecks(
@@ -38,7 +36,22 @@ record ConnectLiveChecks(
     implements LiveChecks {
 
   @Override
-  public void checkEdits(NodeQueries nodeQueries, Findings findings) {
+  public List<LiveCheck<?>> all() {
+    return List.of(
+        LiveCheck.EDITS.check(this::checkEdits),
+        LiveCheck.MEMBERS.check(
+            (queries, findings) -> UnlistedWorkers.check(workers, queries, findings)),
+        LiveCheck.CHANGES.check(this::checkChanges),
+        LiveCheck.DEPENDANTS.check(
+            (changes, findings) ->
+                new OmittedBrokers(planContext, workers, changes.isInRun()).check(findings)),
+        LiveCheck.VALUES.check(new LoadedPlugins(workers)::compare),
+        LiveCheck.WORK.check(this::checkWork),
+        LiveCheck.TASKS.check(new ConnectorHealth(workers, wanted)::checkTasks),
+        LiveCheck.READINESS.check(this::checkReadiness));
+  }
+
+  private void checkEdits(NodeQueries nodeQueries, Findings findings) {
     new ConnectorGuard(planContext, workers, wanted).review(nodeQueries, findings);
     mirrors().forEach(mirror -> new MirrorEdits(mirror, nodeQueries, findings).check());
   }
@@ -47,8 +60,7 @@ record ConnectLiveChecks(
     return Mirror.all(planContext.inventory(), workers);
   }
 
-  @Override
-  public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
+  private void checkReadiness(NodeQueries nodeQueries, Findings findings) {
     for (Mirror mirror : mirrors()) {
       new MirrorReadiness(mirror, nodeQueries).findings().forEach(findings::add);
       new MirrorEdits(mirror, nodeQueries, findings).checkUnfinishedRemoval();
@@ -58,8 +70,7 @@ record ConnectLiveChecks(
         .forEach(findings::add);
   }
 
-  @Override
-  public void checkWork(NodeQueries nodeQueries, Findings findings) {
+  private void checkWork(NodeQueries nodeQueries, Findings findings) {
     Map<String, ConnectorState> active =
         new TreeMap<>(new ConnectorHealth(workers, wanted).checkWork(nodeQueries, findings));
     active.values().removeIf(each -> each.connector().state() == ConnectorState.State.STOPPED);
@@ -76,40 +87,14 @@ record ConnectLiveChecks(
   }
 
   @Override
-  public void checkTasks(NodeQueries nodeQueries, Findings findings) {
-    new ConnectorHealth(workers, wanted).checkTasks(nodeQueries, findings);
-  }
-
-  @Override
   public List<Phase> stopUnusedServices(NodeQueries nodeQueries, Findings findings) {
     return new UnusedSecrets(new Connectors(planContext, workers, wanted)).phases(nodeQueries);
   }
 
-  @Override
-  public void checkChanges(
-      Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
-    plugins.review(nodeQueries, findings);
-    new ConnectorReview(new Connectors(planContext, workers, wanted), nodeQueries, findings)
-        .checkChanges(drifted, plugins.changesClasses());
-  }
-
-  @Override
-  public void checkDependants(
-      Map<Resource, Drift> drifted,
-      BiPredicate<String, String> isInRun,
-      NodeQueries nodeQueries,
-      Findings findings) {
-    new OmittedBrokers(planContext, workers, isInRun).check(findings);
-  }
-
-  @Override
-  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
-    UnlistedWorkers.check(workers, nodeQueries, findings);
-  }
-
-  @Override
-  public void checkValues(NodeQueries nodeQueries, Findings findings) {
-    new LoadedPlugins(workers).compare(nodeQueries, findings);
+  private void checkChanges(LiveCheck.Changes changes, Findings findings) {
+    plugins.review(changes.queries(), findings);
+    new ConnectorReview(new Connectors(planContext, workers, wanted), changes.queries(), findings)
+        .checkChanges(changes.drifted(), plugins.changesClasses());
   }
 
   @Override

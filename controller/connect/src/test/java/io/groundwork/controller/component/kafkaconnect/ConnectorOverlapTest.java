@@ -12,6 +12,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorHealth;
@@ -255,9 +256,12 @@ class ConnectorOverlapTest {
     Resource connector = hosts.resource(KafkaConnector.class, Worker.NAME, "c1");
     PlanContextBuilder.component(Worker.NAME)
         .liveChecks(hosts.planContext())
-        .checkChanges(
-            Map.of(connector, Drift.of(KafkaConnector.STATE, "paused", "running")),
-            cluster,
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(
+                Map.of(connector, Drift.of(KafkaConnector.STATE, "paused", "running")),
+                (name, each) -> true,
+                cluster),
             findings);
 
     assertThat(findings.all()).map(Finding::seen).containsExactly(named);

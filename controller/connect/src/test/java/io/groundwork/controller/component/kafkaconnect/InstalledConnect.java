@@ -22,6 +22,7 @@ import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
@@ -143,10 +144,13 @@ final class InstalledConnect implements NodeQueries {
     Findings findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(hosts.planContext())
-        .checkDependants(
-            Map.of(),
-            (component, host) -> component.equals("kafka") || List.of(others).contains(component),
-            this,
+        .run(
+            LiveCheck.DEPENDANTS,
+            new LiveCheck.Changes(
+                Map.of(),
+                (component, host) ->
+                    component.equals("kafka") || List.of(others).contains(component),
+                this),
             findings);
     return texts(findings.all());
   }

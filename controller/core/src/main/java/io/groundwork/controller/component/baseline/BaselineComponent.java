@@ -8,14 +8,13 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
-import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
@@ -24,7 +23,6 @@ import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.packages.RepositoryValidation;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.service.KernelRepair;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -35,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,39 +145,31 @@ public final class BaselineComponent implements UsesLocalFiles {
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return new LiveChecks() {
-      @Override
-      public void checkChanges(
-          Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
-        if (drifted.values().stream()
-            .anyMatch(each -> each.has("options") && !each.has("mounted"))) {
-          findings.addNote(
-              "disks are remounted in place; options that a mounted file system cannot change, such as most of xfs's own, apply at the next boot");
-        }
-      }
+    return LiveChecks.of(
+        LiveCheck.CHANGES.check(BaselineComponent::noteRemounts),
+        LiveCheck.DEPENDANTS.check(
+            (changes, findings) ->
+                new FirewallDependants(planContext)
+                    .check(changes.drifted(), changes.queries(), findings)),
+        LiveCheck.HOST_HEALTH.check(
+            (on, findings) -> {
+              ClockSource clock = new ClockSource(on.host(), on.queries());
+              findings.addAll(
+                  Baseline.runsChrony(on.host())
+                      ? clock.errors()
+                      : clock.unsynchronized(planContext.facts(on.host())));
+            }),
+        LiveCheck.HOST_WARNINGS.check(
+            (on, findings) ->
+                findings.addAll(new ClockSource(on.host(), on.queries()).warnings())));
+  }
 
-      @Override
-      public void checkDependants(
-          Map<Resource, Drift> drifted,
-          BiPredicate<String, String> isInRun,
-          NodeQueries nodeQueries,
-          Findings findings) {
-        new FirewallDependants(planContext).check(drifted, nodeQueries, findings);
-      }
-
-      @Override
-      public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
-        ClockSource clock = new ClockSource(host, nodeQueries);
-        return Baseline.runsChrony(host)
-            ? clock.errors()
-            : clock.unsynchronized(planContext.facts(host));
-      }
-
-      @Override
-      public List<Finding> warningsOnHost(Host host, NodeQueries nodeQueries) {
-        return new ClockSource(host, nodeQueries).warnings();
-      }
-    };
+  private static void noteRemounts(LiveCheck.Changes changes, Findings findings) {
+    if (changes.drifted().values().stream()
+        .anyMatch(each -> each.has("options") && !each.has("mounted"))) {
+      findings.addNote(
+          "disks are remounted in place; options that a mounted file system cannot change, such as most of xfs's own, apply at the next boot");
+    }
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
@@ -21,7 +22,6 @@ import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -29,7 +29,6 @@ import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.value.Cidr;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -122,38 +121,32 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return new LiveChecks() {
-      @Override
-      public void checkEdits(NodeQueries nodeQueries, Findings findings) {
-        WithdrawnExports.checkVolumes(planContext, nodeQueries, findings);
-        for (ExportTables tables : servers(planContext)) {
-          new WithdrawnClients(
-                  new NfsServer(planContext, tables.host()), tables, tables.active(nodeQueries))
-              .check(findings);
-          new ExportsInForce(tables, nodeQueries, findings).checkThoseByHand();
-        }
-      }
+    return LiveChecks.of(
+        LiveCheck.EDITS.check((queries, findings) -> checkEdits(planContext, queries, findings)),
+        LiveCheck.CHANGES.check(NfsComponent::noteRestart),
+        LiveCheck.READINESS.check(
+            (queries, findings) ->
+                servers(planContext)
+                    .forEach(tables -> new ExportsInForce(tables, queries, findings).check())),
+        LiveCheck.HOST_HEALTH.check(
+            (on, findings) ->
+                findings.addAll(ClientMounts.check(planContext, on.host(), on.queries()))));
+  }
 
-      @Override
-      public void checkChanges(
-          Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
-        if (drifted.values().stream().anyMatch(Drift::needsRestart)) {
-          findings.addNote(
-              "the NFS server restarts for its versions; its clients wait for up to 90 s, and mounts of a version that is left out stop working");
-        }
-      }
+  private void checkEdits(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
+    WithdrawnExports.checkVolumes(planContext, nodeQueries, findings);
+    for (ExportTables tables : servers(planContext)) {
+      NfsServer server = new NfsServer(planContext, tables.host());
+      new WithdrawnClients(server, tables, tables.active(nodeQueries)).check(findings);
+      new ExportsInForce(tables, nodeQueries, findings).checkThoseByHand();
+    }
+  }
 
-      @Override
-      public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
-        servers(planContext)
-            .forEach(tables -> new ExportsInForce(tables, nodeQueries, findings).check());
-      }
-
-      @Override
-      public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
-        return ClientMounts.check(planContext, host, nodeQueries);
-      }
-    };
+  private static void noteRestart(LiveCheck.Changes changes, Findings findings) {
+    if (changes.drifted().values().stream().anyMatch(Drift::needsRestart)) {
+      findings.addNote(
+          "the NFS server restarts for its versions; its clients wait for up to 90 s, and mounts of a version that is left out stop working");
+    }
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.groundwork.controller.engine.gate;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
@@ -54,7 +56,8 @@ public final class LiveCheckRunner {
 
   /** Reports the values that override the inventory, also after the plan has been applied. */
   public void reportOverrides(ClusterPlan plan) {
-    reportLasting(await(values(plan.planContext())));
+    reportLasting(
+        await(start(plan.planContext(), context.components().stream(), List.of(LiveCheck.VALUES))));
     reportKernelSettings(plan.phaseList(), plan.planContext());
   }
 
@@ -65,21 +68,15 @@ public final class LiveCheckRunner {
 
   /** Returns what the running services report, for all hosts of the run. */
   public List<Finding> ask(PlanContext planContext, Component component) {
-    LiveChecks checks = component.liveChecks(planContext);
-    return !context.isSelected(component) || checks == LiveChecks.NONE
-        ? List.of()
-        : await(
-            List.of(
-                start(findings -> checks.checkDirectories(context.sessionPool(), findings)),
-                start(findings -> checks.checkWork(context.sessionPool(), findings)),
-                start(findings -> checks.checkValues(context.sessionPool(), findings))));
+    return await(
+        start(planContext, Stream.of(component), List.of(LiveCheck.WORK, LiveCheck.VALUES)));
   }
 
   /** Returns how ready the cluster of a component is to take the place of another. */
   public List<Finding> readiness(PlanContext planContext, Component component) {
     Findings findings = new Findings();
     if (context.isSelected(component)) {
-      component.liveChecks(planContext).checkReadiness(context.sessionPool(), findings);
+      component.liveChecks(planContext).run(LiveCheck.READINESS, context.sessionPool(), findings);
     }
     return findings.all();
   }
@@ -153,7 +150,7 @@ public final class LiveCheckRunner {
     for (Component each : all) {
       String cluster = ClusteredComponent.clusterOf(each, inventory);
       if (cluster != null && clusters.contains(cluster) && isAsked.test(each)) {
-        each.liveChecks(planContext).checkTasks(context.sessionPool(), findings);
+        each.liveChecks(planContext).run(LiveCheck.TASKS, context.sessionPool(), findings);
       }
     }
     findings.all().forEach(this::report);
@@ -206,9 +203,9 @@ public final class LiveCheckRunner {
     for (Component component : context.components()) {
       LiveChecks live = component.liveChecks(planContext);
       for (Host host : context.selectedHosts(planContext, component)) {
-        if (live != LiveChecks.NONE && !failed.contains(host.name())) {
-          checks.add(
-              context.executor().start(() -> live.warningsOnHost(host, context.sessionPool())));
+        if (!failed.contains(host.name())) {
+          live.at(LiveCheck.HOST_WARNINGS, new LiveCheck.OnHost(host, context.sessionPool()))
+              .forEach(check -> checks.add(start(check)));
         }
       }
     }
@@ -226,12 +223,18 @@ public final class LiveCheckRunner {
         : f;
   }
 
-  private List<CompletableFuture<List<Finding>>> values(PlanContext planContext) {
-    return context.components().stream()
+  /** Starts the checks of the selected ones among components, each in a task of its own. */
+  private List<CompletableFuture<List<Finding>>> start(
+      PlanContext planContext,
+      Stream<Component> components,
+      List<LiveCheck.Moment<NodeQueries>> moments) {
+    return components
         .filter(context::isSelected)
         .map(component -> component.liveChecks(planContext))
-        .filter(checks -> checks != LiveChecks.NONE)
-        .map(checks -> start(findings -> checks.checkValues(context.sessionPool(), findings)))
+        .flatMap(
+            own ->
+                moments.stream().flatMap(moment -> own.at(moment, context.sessionPool()).stream()))
+        .map(this::start)
         .toList();
   }
 

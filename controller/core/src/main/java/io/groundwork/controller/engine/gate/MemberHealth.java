@@ -4,6 +4,8 @@ import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.ProcessHealth.Crash;
 import io.groundwork.agent.query.ProcessHealth.Use;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
@@ -65,12 +67,10 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
                     own.add(context.executor().start(() -> process(host, name + ".service")));
                     own.add(context.executor().start(() -> lostLog(host, name + ".service")));
                   }
-                  if (live != LiveChecks.NONE) {
-                    own.add(
-                        context
-                            .executor()
-                            .start(() -> live.checkOnHost(host, context.sessionPool())));
-                  }
+                  live.at(LiveCheck.HOST_HEALTH, new LiveCheck.OnHost(host, context.sessionPool()))
+                      .forEach(
+                          check ->
+                              own.add(context.executor().start(() -> Findings.of(check).all())));
                 }
                 checks.put(name, own);
               }

@@ -5,8 +5,10 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
@@ -26,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -70,8 +71,7 @@ public record ComponentChecks(RunContext context) {
   }
 
   private List<Finding> edits(PlanContext hosts, Predicate<Component> asked) {
-    return inScope(
-        live(hosts, asked, (checks, found) -> checks.checkEdits(context.sessionPool(), found)));
+    return inScope(live(hosts, asked, LiveCheck.EDITS));
   }
 
   /** Finds members that the inventory lacks, or that are not ready for a migration. */
@@ -89,7 +89,7 @@ public record ComponentChecks(RunContext context) {
   }
 
   private List<Findings> members(PlanContext hosts, Predicate<Component> asked) {
-    return live(hosts, asked, (checks, found) -> checks.checkMembers(context.sessionPool(), found));
+    return live(hosts, asked, LiveCheck.MEMBERS);
   }
 
   /**
@@ -106,14 +106,11 @@ public record ComponentChecks(RunContext context) {
   }
 
   private List<Findings> live(
-      PlanContext hosts, Predicate<Component> asked, BiConsumer<LiveChecks, Findings> check) {
+      PlanContext hosts, Predicate<Component> asked, LiveCheck.Moment<NodeQueries> moment) {
     List<Consumer<Findings>> checks = new ArrayList<>();
     for (Component component : context.components()) {
       if (asked.test(component) && !hosts.hostsWith(component.schema().name()).isEmpty()) {
-        LiveChecks own = component.liveChecks(hosts);
-        if (own != LiveChecks.NONE) {
-          checks.add(found -> check.accept(own, found));
-        }
+        checks.addAll(component.liveChecks(hosts).at(moment, context.sessionPool()));
       }
     }
     return run(checks);
@@ -138,12 +135,14 @@ public record ComponentChecks(RunContext context) {
       Map<Resource, Drift> drifted = plan.drifted(component.schema().name());
       if (!drifted.isEmpty()) {
         LiveChecks own = component.liveChecks(plan.planContext());
+        var changes =
+            new LiveCheck.Changes(
+                drifted, (name, host) -> has(plan, name, host), context.sessionPool());
         checks.add(
             found -> {
-              own.checkChanges(drifted, context.sessionPool(), found);
+              own.run(LiveCheck.CHANGES, changes, found);
               if (appliesEdits(plan)) {
-                own.checkDependants(
-                    drifted, (name, host) -> has(plan, name, host), context.sessionPool(), found);
+                own.run(LiveCheck.DEPENDANTS, changes, found);
               }
               found.notes().forEach(text -> context.note(null, component.schema().name(), text));
             });
@@ -171,13 +170,15 @@ public record ComponentChecks(RunContext context) {
         List<String> deleted = DeletedFiles.on(plan, host.name());
         // Two components may run from the same files.
         boolean isAffected = context.isSelected(component) || !deleted.isEmpty();
-        LiveChecks own = component.liveChecks(plan.planContext());
+        var start = new LiveCheck.Start(host, deleted, context.sessionPool());
+        List<Consumer<Findings>> own =
+            component.liveChecks(plan.planContext()).at(LiveCheck.START, start);
         if (isAffected
             && context.isInScope(host.name())
-            && own != LiveChecks.NONE
+            && !own.isEmpty()
             && !plan.planContext().isAway(host, component.schema().name())
             && !plan.bringsPrograms(host.name(), deleted)) {
-          checks.add(found -> own.checkStart(host, deleted, context.sessionPool(), found));
+          checks.addAll(own);
         }
       }
     }

@@ -12,7 +12,9 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -193,7 +195,16 @@ class NfsClientsTest {
     var checks = new NfsComponent().liveChecks(cluster.planContext());
     return FindingText.problems(
         cluster.hosts().stream()
-            .flatMap(host -> checks.checkOnHost(cluster.host(host), queries).stream())
+            .flatMap(
+                host ->
+                    Findings.of(
+                        found ->
+                            checks.run(
+                                LiveCheck.HOST_HEALTH,
+                                new LiveCheck.OnHost(cluster.host(host), queries),
+                                found))
+                        .all()
+                        .stream())
             .toList());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
@@ -33,7 +34,8 @@ class WithdrawnClientsTest {
     Findings findings = new Findings();
     new NfsComponent()
         .liveChecks(cluster.planContext())
-        .checkEdits((host, query) -> new Answer.Text("10.77.0.2 STREAM client"), findings);
+        .run(
+            LiveCheck.EDITS, (host, query) -> new Answer.Text("10.77.0.2 STREAM client"), findings);
     return FindingText.problems(findings.all());
   }
 

@@ -10,6 +10,7 @@ import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -44,17 +45,14 @@ import io.groundwork.controller.component.kafka.topics.StrayReplicas;
 import io.groundwork.controller.component.kafka.topics.TopicChecks;
 import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.component.zookeeper.EncryptionScope;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.StatusLine;
-import io.groundwork.inventory.Host;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,30 +64,61 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   private static final int LEADERS_MILLIS = 10_000;
 
   @Override
-  public void checkEdits(NodeQueries nodeQueries, Findings findings) {
-    voters(findings).ifPresent(voters -> voters.check(nodeQueries));
+  public List<LiveCheck<?>> all() {
+    List<LiveCheck<?>> all = new ArrayList<>();
+    all.add(
+        LiveCheck.EDITS.check(
+            (queries, findings) -> voters(findings).ifPresent(each -> each.check(queries))));
+    all.add(
+        LiveCheck.MEMBERS.check(
+            (queries, findings) -> voters(findings).ifPresent(each -> each.checkVoters(queries))));
+    all.add(LiveCheck.CHANGES.check(this::checkChanges));
+    all.add(LiveCheck.DEPENDANTS.check(this::checkDependants));
+    all.add(LiveCheck.START.check(this::checkStart));
     // For both components: an upgrade begins with the controllers, which --only can select alone.
-    Brokers.of(planContext)
-        .ifPresent(brokers -> StoredSettings.check(planContext, brokers, nodeQueries, findings));
+    all.add(
+        LiveCheck.EDITS.check(
+            withBrokers(
+                (brokers, queries, findings) ->
+                    StoredSettings.check(planContext, brokers, queries, findings))));
+    all.add(
+        LiveCheck.VALUES.check(
+            withBrokers(
+                (brokers, queries, findings) ->
+                    new ValuesInForce(planContext, brokers, component).check(queries, findings))));
     if (component.equals(Broker.NAME)) {
-      Brokers.of(planContext)
-          .ifPresent(
-              brokers -> {
-                new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
-                TopicIdCheck.check(brokers, nodeQueries, findings);
-                new FormerBrokerValues(planContext, brokers).check(nodeQueries, findings);
-              });
+      all.add(LiveCheck.EDITS.check(withBrokers(this::checkEdits)));
+      all.add(LiveCheck.MEMBERS.check(withBrokers(this::checkMembers)));
+      all.add(LiveCheck.WORK.check(withBrokers(this::checkDirectories)));
+      all.add(LiveCheck.WORK.check(this::checkLogins));
+      all.add(LiveCheck.HOST_HEALTH.check(this::checkReplicas));
     }
+    return all;
   }
 
-  @Override
-  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
-    voters(findings).ifPresent(voters -> voters.checkVoters(nodeQueries));
-    Brokers brokers = component.equals(Broker.NAME) ? Brokers.of(planContext).orElse(null) : null;
-    if (brokers != null) {
-      UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
-      new MigrationChecks(planContext, brokers, findings).checkCluster(nodeQueries);
-    }
+  private interface BrokerCheck {
+    void run(Brokers brokers, NodeQueries nodeQueries, Findings findings);
+  }
+
+  private BiConsumer<NodeQueries, Findings> withBrokers(BrokerCheck check) {
+    return (queries, findings) ->
+        Brokers.of(planContext).ifPresent(brokers -> check.run(brokers, queries, findings));
+  }
+
+  /** Returns the brokers, unless these are the checks of the controllers. */
+  private Optional<Brokers> ownBrokers() {
+    return component.equals(Broker.NAME) ? Brokers.of(planContext) : Optional.empty();
+  }
+
+  private void checkEdits(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    new BrokerEdits(planContext, brokers, findings).checkStoppedChroot(nodeQueries);
+    TopicIdCheck.check(brokers, nodeQueries, findings);
+    new FormerBrokerValues(planContext, brokers).check(nodeQueries, findings);
+  }
+
+  private void checkMembers(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    UnlistedBrokers.check(planContext, brokers, nodeQueries, findings);
+    new MigrationChecks(planContext, brokers, findings).checkCluster(nodeQueries);
   }
 
   /** Returns the checks of the voters, for the component whose processes vote. */
@@ -100,14 +129,14 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
         : Optional.empty();
   }
 
-  @Override
-  public void checkChanges(
-      Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
-    Brokers brokers = Brokers.of(planContext).orElse(null);
+  private void checkChanges(LiveCheck.Changes changes, Findings findings) {
+    Map<Resource, Drift> drifted = changes.drifted();
+    NodeQueries nodeQueries = changes.queries();
+    Brokers brokers = ownBrokers().orElse(null);
     HandBack handBack = HandBackValues.handBack(drifted).orElse(null);
     if (handBack != null) {
       checkHandBack(handBack, nodeQueries, findings);
-    } else if (brokers != null && component.equals(Broker.NAME)) {
+    } else if (brokers != null) {
       new AwayBrokers(planContext, brokers).checkStart(nodeQueries, findings);
       if (drifted.values().stream().anyMatch(Drift::needsRestart)) {
         TopicIdCheck.checkRestart(brokers, nodeQueries, findings);
@@ -125,62 +154,58 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     }
   }
 
-  @Override
-  public void checkDependants(
-      Map<Resource, Drift> drifted,
-      BiPredicate<String, String> isInRun,
-      NodeQueries nodeQueries,
-      Findings findings) {
-    boolean appliesEdits = HandBackValues.handBack(drifted).isEmpty();
-    Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME) && appliesEdits)
+  private void checkDependants(LiveCheck.Changes changes, Findings findings) {
+    boolean appliesEdits = HandBackValues.handBack(changes.drifted()).isEmpty();
+    ownBrokers()
+        .filter(brokers -> appliesEdits)
         .ifPresent(
             brokers ->
-                new OwnershipGuard(planContext, brokers).review(isInRun, nodeQueries, findings));
+                new OwnershipGuard(planContext, brokers)
+                    .review(changes.isInRun(), changes.queries(), findings));
     if (MigrationState.wanted(planContext.inventory()).hasZooKeeperBrokers()
-        && drifted.keySet().stream()
+        && changes.drifted().keySet().stream()
             .anyMatch(each -> each instanceof File file && file.path().equals(Broker.PROPERTIES))) {
-      new EncryptionScope(planContext, isInRun).checkOmittedMembers(findings);
+      new EncryptionScope(planContext, changes.isInRun()).checkOmittedMembers(findings);
     }
   }
 
   /** The members get the files of the former installation, whatever the inventory says. */
   private void checkHandBack(HandBack handBack, NodeQueries nodeQueries, Findings findings) {
-    boolean isBroker = component.equals(Broker.NAME);
-    String file = isBroker ? Broker.PROPERTIES : Controllers.PROPERTIES;
+    String file = component.equals(Broker.NAME) ? Broker.PROPERTIES : Controllers.PROPERTIES;
     new HandBackValues(component, file, TakeoverValues::goingBack)
         .report(planContext, handBack, nodeQueries, findings);
-    Brokers.of(planContext)
-        .filter(brokers -> isBroker)
+    ownBrokers()
         .map(brokers -> RetentionChange.ofHandBack(planContext, brokers, handBack.accepted()))
         .ifPresent(retention -> retention.check(Set.of(), nodeQueries, findings));
   }
 
-  @Override
-  public void checkStart(
-      Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
-    PropertyClasses.gate(planContext, component, host)
-        .ifPresent(classes -> classes.report(nodeQueries, deleted, findings));
-  }
-
-  @Override
-  public void checkValues(NodeQueries nodeQueries, Findings findings) {
-    Brokers.of(planContext)
-        .ifPresent(
-            brokers ->
-                new ValuesInForce(planContext, brokers, component).check(nodeQueries, findings));
+  private void checkStart(LiveCheck.Start start, Findings findings) {
+    PropertyClasses.gate(planContext, component, start.host())
+        .ifPresent(classes -> classes.report(start.queries(), start.deleted(), findings));
   }
 
   /** A controller has one directory, and ends if it fails. */
-  @Override
-  public void checkDirectories(NodeQueries nodeQueries, Findings findings) {
-    Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME))
+  private void checkDirectories(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    new OfflineDirectories(brokers).check(nodeQueries, findings);
+    new AwayBrokers(planContext, brokers).reportOffline(nodeQueries, findings);
+  }
+
+  private void checkLogins(NodeQueries nodeQueries, Findings findings) {
+    planContext
+        .hostsWith(Broker.NAME)
+        .forEach(host -> StartedLogins.of(planContext, host).checkKeys(findings));
+    ownBrokers()
         .ifPresent(
-            brokers -> {
-              new OfflineDirectories(brokers).check(nodeQueries, findings);
-              new AwayBrokers(planContext, brokers).reportOffline(nodeQueries, findings);
-            });
+            brokers ->
+                new ClusterBlocks(planContext.inventory(), brokers).check(nodeQueries, findings));
+  }
+
+  private void checkReplicas(LiveCheck.OnHost on, Findings findings) {
+    Broker broker = ownBrokers().map(brokers -> brokers.brokerOn(on.host().name())).orElse(null);
+    if (broker != null) {
+      findings.addAll(StrayReplicas.check(planContext, broker, on.queries()));
+      findings.addAll(new LogCleaners(on.queries()).check(broker));
+    }
   }
 
   /** A broker leads while it is the controller: with ZooKeeper, or as a combined process. */
@@ -199,7 +224,7 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   @Override
   public Map<String, Integer> ledPartitions(NodeQueries nodeQueries) {
     Map<String, Integer> counts = new HashMap<>();
-    Brokers brokers = component.equals(Broker.NAME) ? Brokers.of(planContext).orElse(null) : null;
+    Brokers brokers = ownBrokers().orElse(null);
     if (brokers != null) {
       var query = new TopicQuery.Leaders(brokers.servers(), LEADERS_MILLIS);
       QueryResult<TopicAnswer.Leaders> leaders = nodeQueries.ask(brokers.queryHost(), query);
@@ -211,46 +236,14 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
   }
 
   @Override
-  public void checkWork(NodeQueries nodeQueries, Findings findings) {
-    if (component.equals(Broker.NAME)) {
-      planContext
-          .hostsWith(Broker.NAME)
-          .forEach(host -> StartedLogins.of(planContext, host).checkKeys(findings));
-    }
-    Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME))
-        .ifPresent(
-            brokers ->
-                new ClusterBlocks(planContext.inventory(), brokers).check(nodeQueries, findings));
-  }
-
-  @Override
   public List<Phase> stopUnusedServices(NodeQueries nodeQueries, Findings findings) {
-    return Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME))
+    return ownBrokers()
         .map(brokers -> FormerEnsemble.of(planContext).stop(brokers, nodeQueries, findings))
         .orElse(List.of());
   }
 
   @Override
-  public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
-    return Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME))
-        .map(brokers -> brokers.brokerOn(host.name()))
-        .map(
-            broker ->
-                Stream.concat(
-                        StrayReplicas.check(planContext, broker, nodeQueries).stream(),
-                        new LogCleaners(nodeQueries).check(broker).stream())
-                    .toList())
-        .orElse(List.of());
-  }
-
-  @Override
   public List<StatusLine> describeUse(NodeQueries nodeQueries) {
-    return Brokers.of(planContext)
-        .filter(brokers -> component.equals(Broker.NAME))
-        .map(brokers -> ConsumerLag.lines(brokers, nodeQueries))
-        .orElse(List.of());
+    return ownBrokers().map(brokers -> ConsumerLag.lines(brokers, nodeQueries)).orElse(List.of());
   }
 }

@@ -1,9 +1,8 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -12,13 +11,10 @@ import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.component.shared.service.PropertyChange;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.inventory.Host;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +30,17 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
   /** Properties with several spellings. A hand-back is refused if their meaning has changed. */
   private static final String COMPARED_ELSEWHERE = "server\\..*|clientPort|dynamicConfigFile";
 
-  /** Install can drop a member that the inventory lacks, unless the others follow it. */
   @Override
-  public void checkMembers(NodeQueries nodeQueries, Findings findings) {
+  public List<LiveCheck<?>> all() {
+    return List.of(
+        LiveCheck.MEMBERS.check(this::checkMembers),
+        LiveCheck.CHANGES.check(this::checkChanges),
+        LiveCheck.DEPENDANTS.check(this::checkDependants),
+        LiveCheck.START.check(this::checkStart));
+  }
+
+  /** Install can drop a member that the inventory lacks, unless the others follow it. */
+  private void checkMembers(NodeQueries nodeQueries, Findings findings) {
     Ensemble ensemble = Ensemble.of(planContext).orElse(null);
     if (ensemble == null || !ensemble.unreachable().isEmpty()) {
       return;
@@ -58,25 +62,18 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
     }
   }
 
-  @Override
-  public void checkChanges(
-      Map<Resource, Drift> drifted, NodeQueries nodeQueries, Findings findings) {
+  private void checkChanges(LiveCheck.Changes changes, Findings findings) {
     HandBackValues values =
         new HandBackValues(ZooKeeper.NAME, ZooKeeperPhases.CFG, ZooKeeperLiveChecks::goingBack);
-    HandBackValues.handBack(drifted)
-        .ifPresent(handBack -> values.report(planContext, handBack, nodeQueries, findings));
+    HandBackValues.handBack(changes.drifted())
+        .ifPresent(handBack -> values.report(planContext, handBack, changes.queries(), findings));
   }
 
-  @Override
-  public void checkDependants(
-      Map<Resource, Drift> drifted,
-      BiPredicate<String, String> isInRun,
-      NodeQueries nodeQueries,
-      Findings findings) {
-    new EncryptionScope(planContext, isInRun).checkOmittedBrokers(findings);
+  private void checkDependants(LiveCheck.Changes changes, Findings findings) {
+    new EncryptionScope(planContext, changes.isInRun()).checkOmittedBrokers(findings);
     Ensemble.of(planContext)
-        .map(ensemble -> new OmittedNewMembers(planContext, ensemble, isInRun))
-        .ifPresent(members -> members.check(drifted.keySet(), findings));
+        .map(ensemble -> new OmittedNewMembers(planContext, ensemble, changes.isInRun()))
+        .ifPresent(members -> members.check(changes.drifted().keySet(), findings));
   }
 
   private static List<PropertyChange> goingBack(Map<String, String> started, FormerMember former) {
@@ -100,24 +97,22 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
         .orElse(null);
   }
 
-  @Override
-  public void checkStart(
-      Host host, Collection<String> deleted, NodeQueries nodeQueries, Findings findings) {
-    ZooKeeperSettings settings = ZooKeeper.settings(host);
+  private void checkStart(LiveCheck.Start start, Findings findings) {
+    ZooKeeperSettings settings = ZooKeeper.settings(start.host());
     Map<String, String> classes = new TreeMap<>();
     CLASSES.stream()
         .filter(settings.properties()::containsKey)
         .forEach(name -> classes.put(settings.properties().getOrDefault(name, "").strip(), name));
     if (!classes.isEmpty()) {
-      String libraries = MemberTarball.of(planContext, host).classPath();
+      String libraries = MemberTarball.of(planContext, start.host()).classPath();
       new ClassesFound(
               ZooKeeper.NAME,
-              host.name(),
+              start.host().name(),
               ClassesFound.classPath(libraries, settings.jvmOptions()),
               classes,
-              !UnitDropIns.exist(planContext.facts(host), ZooKeeper.UNIT),
+              !UnitDropIns.exist(planContext.facts(start.host()), ZooKeeper.UNIT),
               "Correct the property, or add the jar with the class to lib/ in the tarball.")
-          .report(nodeQueries, deleted, findings);
+          .report(start.queries(), start.deleted(), findings);
     }
   }
 }

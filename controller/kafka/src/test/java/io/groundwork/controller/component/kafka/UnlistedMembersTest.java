@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.fixture.FakeQuorum;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -20,7 +21,7 @@ class UnlistedMembersTest {
     Findings findings = new Findings();
     PlanContextBuilder.component(component)
         .liveChecks(cluster.planContext())
-        .checkMembers((host, query) -> new Answer.Failure("timed out", false), findings);
+        .run(LiveCheck.MEMBERS, (host, query) -> new Answer.Failure("timed out", false), findings);
     assertThat(findings.all()).isEmpty();
     assertThat(findings.unanswered()).hasSize(1);
     return findings.unanswered().get(0);

@@ -7,6 +7,7 @@ import io.groundwork.agent.query.Answer.Setting;
 import io.groundwork.agent.query.Answer.Setting.Source;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafka.cluster.MissingAnswer;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -48,7 +49,7 @@ class ValuesInForceTest {
           ((KafkaQuery.Settings) query).nodes().forEach(id -> reported.putIfAbsent(id, List.of()));
           return new Answer.Settings(reported, Map.of());
         };
-    new KafkaLiveChecks(cluster.planContext(), component).checkValues(nodes, findings);
+    new KafkaLiveChecks(cluster.planContext(), component).run(LiveCheck.VALUES, nodes, findings);
     return findings.all();
   }
 

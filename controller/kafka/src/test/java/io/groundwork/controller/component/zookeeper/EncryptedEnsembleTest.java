@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -206,10 +207,12 @@ class EncryptedEnsembleTest {
     for (String component : components) {
       PlanContextBuilder.component(component)
           .liveChecks(cluster.planContext())
-          .checkDependants(
-              Map.of(properties, Drift.NONE),
-              (name, host) -> List.of(components).contains(name),
-              (host, query) -> new Answer.Failure("refused", false),
+          .run(
+              LiveCheck.DEPENDANTS,
+              new LiveCheck.Changes(
+                  Map.of(properties, Drift.NONE),
+                  (name, host) -> List.of(components).contains(name),
+                  (host, query) -> new Answer.Failure("refused", false)),
               findings);
     }
     return findings.all().stream()

@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -85,10 +86,12 @@ class MembershipChangeTest {
     Findings findings = new Findings();
     component
         .liveChecks(cluster.planContext())
-        .checkDependants(
-            Map.of(cluster.file("/etc/zookeeper/zoo.cfg", "zookeeper", hosts[0]), Drift.NONE),
-            (name, host) -> List.of(hosts).contains(host),
-            (host, query) -> new Answer.Failure("refused", false),
+        .run(
+            LiveCheck.DEPENDANTS,
+            new LiveCheck.Changes(
+                Map.of(cluster.file("/etc/zookeeper/zoo.cfg", "zookeeper", hosts[0]), Drift.NONE),
+                (name, host) -> List.of(hosts).contains(host),
+                (host, query) -> new Answer.Failure("refused", false)),
             findings);
     return findings.all().stream().map(Finding::seen).toList();
   }
@@ -110,7 +113,8 @@ class MembershipChangeTest {
     Findings findings = new Findings();
     component
         .liveChecks(cluster.planContext())
-        .checkMembers(
+        .run(
+            LiveCheck.MEMBERS,
             (host, query) ->
                 new Answer.Text(host.equals(leader) ? "Mode: leader" : "Mode: follower"),
             findings);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.util.List;
@@ -19,10 +20,12 @@ class ZooKeeperLiveChecksTest {
     Findings findings = new Findings();
 
     new ZooKeeperLiveChecks(cluster.planContext())
-        .checkStart(
-            cluster.host("node1"),
-            List.of(),
-            (host, query) -> new HostAnswer.Classes(Map.of(), null),
+        .run(
+            LiveCheck.START,
+            new LiveCheck.Start(
+                cluster.host("node1"),
+                List.of(),
+                (host, query) -> new HostAnswer.Classes(Map.of(), null)),
             findings);
 
     assertThat(FindingText.problems(findings.all()))

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberExit;
 import io.groundwork.controller.component.MemberRecovery;
@@ -43,7 +44,6 @@ import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubernetes.UserManifests;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Refusal;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -148,43 +148,30 @@ public final class KubeadmComponent
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return new LiveChecks() {
-      @Override
-      public void checkMembers(NodeQueries nodeQueries, Findings findings) {
-        KubeadmPreflight.checkFormerEtcd(planContext, findings);
-        KubernetesCluster.of(planContext)
-            .ifPresent(
-                cluster ->
-                    new VirtualAddress(planContext, cluster).checkFree(nodeQueries, findings));
-      }
-
-      @Override
-      public void checkWork(NodeQueries nodeQueries, Findings findings) {
-        KubernetesCluster.of(planContext)
-            .ifPresent(
-                cluster -> {
-                  NodeTaints.check(planContext, cluster, nodeQueries, findings);
-                  NodeSettings.checkKubelets(planContext, cluster, nodeQueries, findings);
-                });
-      }
-
-      @Override
-      public void checkReadiness(NodeQueries nodeQueries, Findings findings) {
-        network(nodeQueries).ifPresent(health -> health.checkCluster(findings));
-      }
-
-      @Override
-      public List<Finding> checkOnHost(Host host, NodeQueries nodeQueries) {
-        Findings findings = new Findings();
-        network(nodeQueries).ifPresent(health -> health.checkNode(host, findings));
-        return findings.all();
-      }
-
-      private Optional<NetworkHealth> network(NodeQueries nodeQueries) {
-        return KubernetesCluster.of(planContext)
-            .map(cluster -> new NetworkHealth(planContext, cluster, nodeQueries));
-      }
-    };
+    LiveCheck<?> formerEtcd =
+        LiveCheck.MEMBERS.check(
+            (queries, findings) -> KubeadmPreflight.checkFormerEtcd(planContext, findings));
+    KubernetesCluster cluster = KubernetesCluster.of(planContext).orElse(null);
+    if (cluster == null) {
+      return LiveChecks.of(formerEtcd);
+    }
+    return LiveChecks.of(
+        formerEtcd,
+        LiveCheck.MEMBERS.check(
+            (queries, findings) ->
+                new VirtualAddress(planContext, cluster).checkFree(queries, findings)),
+        LiveCheck.WORK.check(
+            (queries, findings) -> NodeTaints.check(planContext, cluster, queries, findings)),
+        LiveCheck.WORK.check(
+            (queries, findings) ->
+                NodeSettings.checkKubelets(planContext, cluster, queries, findings)),
+        LiveCheck.READINESS.check(
+            (queries, findings) ->
+                new NetworkHealth(planContext, cluster, queries).checkCluster(findings)),
+        LiveCheck.HOST_HEALTH.check(
+            (on, findings) ->
+                new NetworkHealth(planContext, cluster, on.queries())
+                    .checkNode(on.host(), findings)));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -67,7 +68,7 @@ record WorkloadEdits(PlanContext planContext, String component) implements Defer
     Findings findings = new Findings();
     Components.of(planContext.inventory()).stream()
         .filter(each -> each.schema().name().equals(component))
-        .forEach(each -> each.liveChecks(planContext).checkEdits(queries, findings));
+        .forEach(each -> each.liveChecks(planContext).run(LiveCheck.EDITS, queries, findings));
     if (queries.failure != null) {
       throw new IOException(queries.failure);
     }

@@ -7,6 +7,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -119,17 +120,18 @@ public final class KubernetesKafkaComponent
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return LiveChecks.ofEdits(
-        (nodeQueries, findings) -> {
-          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-          KubernetesKafka.service(planContext.inventory())
-              .ifPresent(
-                  service -> {
-                    objects.checkNamespace(NAME, service, findings);
-                    objects.checkReplicas(NAME, service, findings);
-                    ChrootChange.find(objects, service).ifPresent(findings::add);
-                  });
-        });
+    return LiveChecks.of(
+        LiveCheck.EDITS.check(
+            (nodeQueries, findings) -> {
+              ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+              KubernetesKafka.service(planContext.inventory())
+                  .ifPresent(
+                      service -> {
+                        objects.checkNamespace(NAME, service, findings);
+                        objects.checkReplicas(NAME, service, findings);
+                        ChrootChange.find(objects, service).ifPresent(findings::add);
+                      });
+            }));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.InstalledValues;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -64,16 +65,17 @@ public final class KubernetesZooKeeperComponent
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return LiveChecks.ofEdits(
-        (nodeQueries, findings) ->
-            KubernetesZooKeeper.service(planContext.inventory())
-                .ifPresent(
-                    service -> {
-                      ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-                      objects.checkNamespace(NAME, service, findings);
-                      objects.checkReplicas(NAME, service, findings);
-                      PortChange.check(objects, service, findings);
-                    }));
+    return LiveChecks.of(
+        LiveCheck.EDITS.check(
+            (nodeQueries, findings) ->
+                KubernetesZooKeeper.service(planContext.inventory())
+                    .ifPresent(
+                        service -> {
+                          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+                          objects.checkNamespace(NAME, service, findings);
+                          objects.checkReplicas(NAME, service, findings);
+                          PortChange.check(objects, service, findings);
+                        })));
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
@@ -153,16 +154,17 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
-    return LiveChecks.ofEdits(
-        (nodeQueries, findings) -> {
-          PodPlacement placement = PodPlacement.of(planContext.inventory(), NAME);
-          PulsarSettings settings = settings(placement.hosts().get(0));
-          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-          new PulsarVolumes(settings, placement.hosts())
-              .findEdit(objects.claimedVolumes())
-              .ifPresent(findings::add);
-          new PulsarEdits(PulsarValues.of(settings, placement)).check(objects, findings);
-        });
+    return LiveChecks.of(
+        LiveCheck.EDITS.check(
+            (nodeQueries, findings) -> {
+              PodPlacement placement = PodPlacement.of(planContext.inventory(), NAME);
+              PulsarSettings settings = settings(placement.hosts().get(0));
+              ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+              new PulsarVolumes(settings, placement.hosts())
+                  .findEdit(objects.claimedVolumes())
+                  .ifPresent(findings::add);
+              new PulsarEdits(PulsarValues.of(settings, placement)).check(objects, findings);
+            }));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.Verdict;
@@ -94,10 +95,13 @@ class DroppedRolesTest {
     Findings findings = new Findings();
     PlanContextBuilder.component("baseline")
         .liveChecks(cluster.planContext())
-        .checkDependants(
-            Map.of(new Firewall(List.of(), false), Drift.of("no longer in zone public", rule, "")),
-            (component, host) -> true,
-            SILENT,
+        .run(
+            LiveCheck.DEPENDANTS,
+            new LiveCheck.Changes(
+                Map.of(
+                    new Firewall(List.of(), false), Drift.of("no longer in zone public", rule, "")),
+                (component, host) -> true,
+                SILENT),
             findings);
     return findings.all();
   }
@@ -134,10 +138,12 @@ class DroppedRolesTest {
     Findings findings = new Findings();
     PlanContextBuilder.component("baseline")
         .liveChecks(nodes.planContext())
-        .checkDependants(
-            Map.of(new Firewall(List.of(remaining), false), Drift.of("no longer", rule, "")),
-            (component, host) -> true,
-            server,
+        .run(
+            LiveCheck.DEPENDANTS,
+            new LiveCheck.Changes(
+                Map.of(new Firewall(List.of(remaining), false), Drift.of("no longer", rule, "")),
+                (component, host) -> true,
+                server),
             findings);
     return findings.all();
   }

@@ -159,7 +159,8 @@ class RegistriesAndProxyIT {
             .set(REGISTRIES + "/" + tokens.name() + "/password", "mistyped")
             .remove(REGISTRIES + "/" + passwords.name() + "/authority");
 
-    assertThat(run(3, wrong, "check"))
+    // The table would wrap the texts, at places that depend on the ports.
+    assertThat(run(3, wrong, "check", "--output", "json"))
         .contains("set baseline.internet", "rejects the user and password", "does not trust");
   }
 

@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Verdict;
@@ -55,7 +56,10 @@ class RetentionChangeTest {
     Findings findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
-        .checkChanges(Map.of(), kafka, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(Map.of(), (name, each) -> true, kafka),
+            findings);
     return findings.all().stream().map(RetentionChangeTest::text).toList();
   }
 

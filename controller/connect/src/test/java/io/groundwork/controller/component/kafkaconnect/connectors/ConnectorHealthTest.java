@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -38,7 +39,7 @@ class ConnectorHealthTest {
   void failedTasksOfARunningConnectorAreAnErrorThatClosesNoGate() {
     cluster.runs("shop", Map.of(), RUNNING, FAILED, FAILED);
     Findings findings = new Findings();
-    checks().checkWork(cluster, findings);
+    checks().run(LiveCheck.WORK, cluster, findings);
 
     assertThat(findings.all())
         .containsExactly(
@@ -95,10 +96,14 @@ class ConnectorHealthTest {
     cluster.runs("shop", Map.of(), FAILED);
     Findings findings = new Findings();
 
-    checks().checkTasks((host, query) -> new Answer.Failure("connection refused", false), findings);
+    checks()
+        .run(
+            LiveCheck.TASKS,
+            (host, query) -> new Answer.Failure("connection refused", false),
+            findings);
     assertThat(findings.all()).as("while the workers stay stopped").isEmpty();
 
-    checks().checkTasks(cluster, findings);
+    checks().run(LiveCheck.TASKS, cluster, findings);
     assertThat(findings.all()).extracting(Finding::check).containsExactly("connector-failed");
   }
 }

@@ -13,6 +13,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -140,7 +141,10 @@ class ConnectorReviewTest {
 
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.hosts.planContext())
-        .checkChanges(Map.of(accounts, drift.drift()), cluster, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(Map.of(accounts, drift.drift()), (name, each) -> true, cluster),
+            findings);
 
     assertThat(findings.all())
         .extracting(Finding::seen)

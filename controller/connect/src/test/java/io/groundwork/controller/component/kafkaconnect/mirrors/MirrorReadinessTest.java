@@ -16,6 +16,7 @@ import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -257,7 +258,7 @@ class MirrorReadinessTest {
     Findings findings = new Findings();
     PlanContextBuilder.component(Worker.NAME)
         .liveChecks(clusters.standby.planContext())
-        .checkReadiness(clusters, findings);
+        .run(LiveCheck.READINESS, clusters, findings);
     return findings.all().stream().map(Finding::seen).toList();
   }
 }

@@ -56,7 +56,7 @@ record DeletedTopics(String clusterId, Set<Topic> topics) {
     if (identity == null || stored.endOffset() < quorum.highWatermark()) {
       throw new UnreadableException("the metadata log on " + active.name() + " is incomplete");
     }
-    Set<String> live = Set.copyOf(stored.ids());
+    Set<String> live = Set.copyOf(stored.idsByName().values());
     Set<Topic> deleted = new HashSet<>(topics);
     deleted.removeIf(each -> each.id() == null || live.contains(each.id()));
     return new DeletedTopics(identity.clusterId(), deleted);

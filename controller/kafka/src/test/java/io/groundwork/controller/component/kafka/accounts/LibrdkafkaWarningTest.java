@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
@@ -31,9 +32,12 @@ class LibrdkafkaWarningTest {
     Findings findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
-        .checkChanges(
-            Map.of(ACCOUNTS, drift),
-            (host, query) -> new Answer.Failure("stopped", false),
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(
+                Map.of(ACCOUNTS, drift),
+                (name, each) -> true,
+                (host, query) -> new Answer.Failure("stopped", false)),
             findings);
     return findings.all().stream().filter(f -> f.check().equals("password-clients")).findFirst();
   }

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -170,10 +171,14 @@ class OldKafkaUpgradeTest {
 
     PlanContextBuilder.component(Broker.NAME)
         .liveChecks(cluster.planContext())
-        .checkChanges(
-            Map.of(new Service.ServiceRestarted(Broker.UNIT, 7), drift),
-            (host, query) ->
-                answers.getOrDefault(query.getClass(), new Answer.Failure("not simulated", true)),
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(
+                Map.of(new Service.ServiceRestarted(Broker.UNIT, 7), drift),
+                (name, each) -> true,
+                (host, query) ->
+                    answers.getOrDefault(
+                        query.getClass(), new Answer.Failure("not simulated", true))),
             findings);
 
     assertThat(FindingText.errors(findings.all()))

@@ -10,6 +10,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
 import io.groundwork.controller.component.Verdict;
@@ -172,7 +173,7 @@ class LoginChecksTest {
 
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
-        .checkWork(servers, findings);
+        .run(LiveCheck.WORK, servers, findings);
 
     assertThat(FindingText.problems(findings.all()))
         .containsExactly(

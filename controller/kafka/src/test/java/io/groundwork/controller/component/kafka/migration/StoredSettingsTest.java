@@ -8,6 +8,7 @@ import io.groundwork.agent.query.Answer.Setting.Source;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.KafkaLiveChecks;
 import io.groundwork.controller.component.kafka.broker.StoredSettings;
@@ -112,7 +113,10 @@ class StoredSettingsTest {
   private List<String> withoutChangesOfTopics() {
     Findings findings = new Findings();
     new KafkaLiveChecks(lab.cluster.planContext(), "kafka")
-        .checkChanges(Map.of(), kafka::answer, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(Map.of(), (name, each) -> true, kafka::answer),
+            findings);
     return findings.all().stream().map(each -> each.level() + " " + each.seen()).toList();
   }
 

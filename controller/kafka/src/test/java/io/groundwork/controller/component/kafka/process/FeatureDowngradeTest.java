@@ -10,6 +10,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -85,14 +86,17 @@ class FeatureDowngradeTest {
 
     PlanContextBuilder.component(BROKER)
         .liveChecks(cluster.planContext())
-        .checkChanges(
-            Map.of(
-                new KafkaClusterSettings("kafka.service", "", Map.of(), Map.of(), Map.of(), ""),
-                Drift.of("metadata.version", "", "")),
-            (host, query) ->
-                query instanceof KafkaQuery.ClusterSettings
-                    ? settings
-                    : new Answer.Failure("refused", false),
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(
+                Map.of(
+                    new KafkaClusterSettings("kafka.service", "", Map.of(), Map.of(), Map.of(), ""),
+                    Drift.of("metadata.version", "", "")),
+                (name, each) -> true,
+                (host, query) ->
+                    query instanceof KafkaQuery.ClusterSettings
+                        ? settings
+                        : new Answer.Failure("refused", false)),
             findings);
 
     assertThat(findings.all())

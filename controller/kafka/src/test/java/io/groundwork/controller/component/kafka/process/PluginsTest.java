@@ -8,6 +8,7 @@ import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.KafkaLiveChecks;
@@ -129,10 +130,12 @@ class PluginsTest {
     Findings findings = new Findings();
 
     new KafkaLiveChecks(cluster.planContext(), "kafka")
-        .checkStart(
-            cluster.host("node1"),
-            List.of("/libs/k.jar"),
-            (host, query) -> new HostAnswer.Classes(Map.of(own, List.of("/libs/k.jar")), null),
+        .run(
+            LiveCheck.START,
+            new LiveCheck.Start(
+                cluster.host("node1"),
+                List.of("/libs/k.jar"),
+                (host, query) -> new HostAnswer.Classes(Map.of(own, List.of("/libs/k.jar")), null)),
             findings);
 
     assertThat(findings.all()).isEmpty();
@@ -142,10 +145,13 @@ class PluginsTest {
     cluster.set("/components/kafka/properties/metric.reporters", REPORTER);
     Findings findings = new Findings();
     new KafkaLiveChecks(cluster.planContext(), "kafka")
-        .checkStart(
-            cluster.host("node1"),
-            deleted,
-            (host, query) -> new HostAnswer.Classes(Map.of(REPORTER, List.of("/libs/r.jar")), null),
+        .run(
+            LiveCheck.START,
+            new LiveCheck.Start(
+                cluster.host("node1"),
+                deleted,
+                (host, query) ->
+                    new HostAnswer.Classes(Map.of(REPORTER, List.of("/libs/r.jar")), null)),
             findings);
     return findings.all().stream().map(Finding::level).toList();
   }

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.FindingText;
@@ -65,7 +66,10 @@ class TopicChecksTest {
     findings = new Findings();
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
-        .checkChanges(drifted, kafka, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(drifted, (name, each) -> true, kafka),
+            findings);
     return findings.all();
   }
 

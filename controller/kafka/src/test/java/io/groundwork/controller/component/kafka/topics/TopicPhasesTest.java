@@ -7,6 +7,7 @@ import io.groundwork.agent.resource.KafkaResource;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.fixture.FakeTopicCluster;
 import io.groundwork.controller.fixture.FindingText;
@@ -55,7 +56,10 @@ class TopicPhasesTest {
 
     PlanContextBuilder.component("kafka")
         .liveChecks(cluster.planContext())
-        .checkChanges(Map.of(earlyTopics(), unread), kafka, findings);
+        .run(
+            LiveCheck.CHANGES,
+            new LiveCheck.Changes(Map.of(earlyTopics(), unread), (name, each) -> true, kafka),
+            findings);
 
     assertThat(FindingText.errors(findings.all()))
         .map(Finding::why)

@@ -11,6 +11,7 @@ import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.kubernetes.ProgramSettings;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.kubeadm.KubeadmComponent;
 import io.groundwork.controller.fixture.FakeQueries;
@@ -173,7 +174,8 @@ class NodeSettingsTest {
                 ? log
                 : new Answer.Text("w1\tRunning\tkube-proxy-a\tkube-proxy");
     LiveChecks checks = new KubeadmComponent().liveChecks(cluster.planContext());
-    return FindingText.problems(Findings.of(findings -> checks.checkWork(hosts, findings)).all());
+    return FindingText.problems(
+        Findings.of(findings -> checks.run(LiveCheck.WORK, hosts, findings)).all());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.KubeadmComponent;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -25,7 +26,8 @@ class NodeTaintsTest {
     PlanContext context = KubernetesMembers.of("1.34.3", "1.34.3").planContext();
     FakeQueries answers = (host, query) -> new Answer.Text(nodes);
     return Findings.of(
-            findings -> new KubeadmComponent().liveChecks(context).checkWork(answers, findings))
+            findings ->
+                new KubeadmComponent().liveChecks(context).run(LiveCheck.WORK, answers, findings))
         .all()
         .toString();
   }
