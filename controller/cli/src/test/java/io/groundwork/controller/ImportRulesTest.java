@@ -106,7 +106,7 @@ class ImportRulesTest {
     "ClusterRecord, ClusterRecords|reinstall.(RecordSearch|SystemWaiter)",
     "DataRecord, DataRecords|HostData",
     "InstalledHosts, HostRecords",
-    "InventoryHistory, OlderInventory|reinstall.(RecordCopies|RoundEnd)",
+    "InventoryHistory, OlderInventory|reinstall.(RecordCopies|ReinstallOperation)",
     "ReinstallRecord, HostRecords|reinstall[.].*"
   })
   void checksAskTheInstalledClusterInsteadOfTheRecords(String record, String writers) {
@@ -152,7 +152,7 @@ class ImportRulesTest {
     "RecoveryFiles.DIRECTORY, RecoveryMarks",
     "KafkaAcceptances.path|UsedAcceptances.REQUEST, UsedAcceptances BrokerRequirements",
     // HostData alone reads what the guards of data have recorded.
-    "RecordOfData|new (DataHold|FormerDirectories), HostData HostRequirements QuorumPhases",
+    "RecordOfData|new (DataHold|FormerDirectories), HostData HostRequirements QuorumRepair",
     // They keep folders of their own in the store.
     "RecordStore.path|RecordStore.FOLDER\\s+[+] ./(?!agent)[a-z]+, StorageFormat DynamicReconfig"
   })

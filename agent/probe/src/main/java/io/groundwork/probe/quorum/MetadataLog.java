@@ -1,5 +1,11 @@
 package io.groundwork.probe.quorum;
 
+import io.groundwork.agent.query.ClusterAnswer;
+import io.groundwork.agent.query.MigrationAnswer;
+import io.groundwork.agent.query.MigrationQuery.State;
+import io.groundwork.probe.client.ClientErrors;
+import io.groundwork.probe.client.ClientErrors.UnansweredException;
+import io.groundwork.probe.cluster.KafkaMetadataReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,18 +28,12 @@ import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.ZkMigrationStateRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.jspecify.annotations.Nullable;
-import io.groundwork.agent.query.ClusterAnswer;
-import io.groundwork.agent.query.MigrationAnswer;
-import io.groundwork.agent.query.MigrationQuery.State;
-import io.groundwork.probe.client.ClientErrors.UnansweredException;
-import io.groundwork.probe.client.ClientErrors;
-import io.groundwork.probe.cluster.KafkaMetadataReader;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.ControlRecordUtils;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the snapshots and segments of a KRaft metadata log with Kafka's own classes. It finds the

@@ -3,7 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -162,8 +162,7 @@ public interface Component {
    * @param host has the component
    * @param deletesData whether the user wants data to be deleted, too
    */
-  default @Nullable Refusal revertBlockedBy(
-      PlanContext planContext, Host host, boolean deletesData) {
+  default @Nullable Issue revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
     return null;
   }
 

@@ -42,7 +42,7 @@ public interface DeferredCheck extends Gate {
     List<String> errors =
         found.stream()
             .filter(each -> each.level() == Level.ERROR)
-            .map(each -> each.seen() + ": " + each.why() + ". " + each.action())
+            .map(each -> each.issue().text())
             .toList();
     if (!errors.isEmpty()) {
       return new Verdict.Never(String.join(" ", errors));

@@ -12,6 +12,7 @@ import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Issue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -80,24 +81,15 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
     }
     String why =
         "until its next snapshot, the member has these transactions only in memory; after a stop, only other members can give them back";
+    String keepRunning =
+        "Do not stop ZooKeeper: no majority runs without this member. Start any member that is down, restore the file, or wait for the next snapshot, which comes after at most snapCount transactions.";
+    Advice rebuild =
+        Advice.of(HostTask.STOP_UNIT.on(host, unit), AdviceStep.run("rebuild", "--host", host));
     return of(host, unit, result.answer())
+        .map(damage -> new Issue(damage.seen(), why, rebuild))
         .map(
-            damage ->
-                isNeeded
-                    ? Finding.error(
-                        host,
-                        CHECK,
-                        damage.seen(),
-                        why,
-                        "Do not stop ZooKeeper: no majority runs without this member. Start any member that is down, restore the file, or wait for the next snapshot, which comes after at most snapCount transactions.")
-                    : Finding.error(
-                        host,
-                        CHECK,
-                        damage.seen(),
-                        why,
-                        Advice.of(
-                            HostTask.STOP_UNIT.on(host, unit),
-                            AdviceStep.run("rebuild", "--host", host))));
+            issue ->
+                (isNeeded ? issue.withNext(keepRunning) : issue).finding(host, CHECK, Level.ERROR));
   }
 
   private static Finding unchecked(String host, String unit, String why, AdviceStep atOwnRisk) {

@@ -4,7 +4,7 @@ import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.Map;
 
 /**
@@ -43,7 +43,7 @@ public record HostCheck(Findings findings, String host, String name) {
   }
 
   /** Reports a refusal as an error. */
-  public void error(Refusal refusal) {
+  public void error(Issue refusal) {
     error(refusal.what(), refusal.why(), refusal.next());
   }
 

@@ -1,7 +1,7 @@
 package io.groundwork.controller.component;
 
-import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.inventory.Host;
 import java.util.Collection;
 import java.util.Map;

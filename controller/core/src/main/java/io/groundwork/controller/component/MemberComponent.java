@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -50,6 +51,11 @@ public interface MemberComponent extends ClusteredComponent {
         || (voters.isEmpty()
             ? inventory.with(schema().name()).stream().anyMatch(runs)
             : Quorum.hasMajority(voters, runs));
+  }
+
+  /** Checks whether the facts show that a stopped member has only a part of its data. */
+  default boolean isOutdated(Host host, Facts facts) {
+    return false;
   }
 
   /** Returns the line that names the service's key; null if it gets no keys. */

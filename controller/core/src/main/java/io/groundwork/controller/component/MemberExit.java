@@ -1,7 +1,7 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberExit(
     String component,
-    @Nullable Refusal refusal,
+    @Nullable Issue refusal,
     List<Gate> gates,
     List<Step> steps,
     String unit,
@@ -34,7 +34,7 @@ public record MemberExit(
    *
    * @param next empty if the cluster needs another member first; the command knows how to add one
    */
-  public static Refusal refuse(Host host, String why, String next) {
-    return new Refusal(host.name() + " cannot be removed", why, next);
+  public static Issue refuse(Host host, String why, String next) {
+    return new Issue(host.name() + " cannot be removed", why, next);
   }
 }

@@ -4,7 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.DamagedFiles.Part;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public interface MemberRecovery {
    * Returns why the member could not rejoin, however healthy the others are. It may be asked while
    * the member still runs.
    */
-  default Optional<Refusal> refusal() {
+  default Optional<Issue> refusal() {
     return Optional.empty();
   }
 
@@ -138,8 +138,7 @@ public interface MemberRecovery {
     /** Returns the finding for a user who has accepted the loss. */
     public Finding accepted() {
       String action = "No action needed: --lose accepts the loss.";
-      return Finding.warning(
-          finding.host(), finding.check(), finding.seen(), finding.why(), action);
+      return finding.asWarning(action);
     }
   }
 }

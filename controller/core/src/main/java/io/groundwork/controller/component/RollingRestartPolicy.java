@@ -154,7 +154,6 @@ public interface RollingRestartPolicy {
 
   /** Returns the finding as the verdict of a gate that stays closed. */
   static Verdict.Never verdict(Finding finding) {
-    return new Verdict.Never(
-        finding.seen() + ": " + finding.why() + ". " + finding.action(), finding.advice(), "");
+    return new Verdict.Never(finding.issue());
   }
 }

@@ -3,6 +3,7 @@ package io.groundwork.controller.component;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Issue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,10 @@ public sealed interface Verdict {
   record Never(String why, @Nullable Advice advice, String summary) implements Verdict {
     public Never(String why) {
       this(why, null, "");
+    }
+
+    public Never(Issue issue) {
+      this(issue.text(), issue.advice(), "");
     }
 
     /** Creates the verdict with the text of the advice after its cause. */

@@ -5,7 +5,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record RecordFiles(RunContext context) {
               (index, drift, millis, error) -> {
                 if (error != null) {
                   failures.add(
-                      new Refusal(
+                      new Issue(
                               own.get(index).id().replaceFirst("^[^/]*(?=/)", "")
                                   + " cannot be changed",
                               error,

@@ -5,9 +5,10 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.TimeSpent.Kind;
-import io.groundwork.controller.report.ExitCodes;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Connector;
 import io.groundwork.controller.session.SessionException;
@@ -97,7 +98,12 @@ public record RunContext(
    * @throws RunAbortedException always
    */
   public RunAbortedException refuse(@Nullable String host, String what, String why, String next) {
-    throw refuse(new Event.Failed(host, what, why, next, ExitCodes.FAILED));
+    throw refuse(new Issue(what, why, next).failure(host));
+  }
+
+  /** Reports why the run is refused, with a next step that can be followed, and ends the run. */
+  public RunAbortedException refuse(@Nullable String host, String what, String why, Advice next) {
+    throw refuse(new Issue(what, why, next).failure(host));
   }
 
   /**

@@ -162,7 +162,16 @@ public sealed interface Event
     /** Creates an error whose next step can be followed. */
     public static Finding error(
         @Nullable String host, String check, String seen, String why, Advice advice) {
-      return error(host, check, seen, why, advice.text()).withAdvice(advice);
+      return new Issue(seen, why, advice).finding(host, check, Level.ERROR);
+    }
+
+    public Issue issue() {
+      return new Issue(seen, why, action, advice);
+    }
+
+    /** Returns the finding as a warning with another next step. */
+    public Finding asWarning(String next) {
+      return issue().withNext(next).finding(host, check, Level.WARNING);
     }
 
     /** Adds the steps that can be followed to a text that says more than they do. */

@@ -26,7 +26,7 @@ import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.StorageProvider;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -173,10 +173,9 @@ public class FakeComponent implements InstalledValues, StorageProvider {
   }
 
   @Override
-  public @Nullable Refusal revertBlockedBy(
-      PlanContext planContext, Host host, boolean deletesData) {
+  public @Nullable Issue revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
     String why = revertBlockedBy.get(host.name());
-    return why == null ? null : new Refusal("reset refused", why, "Nothing was changed.");
+    return why == null ? null : new Issue("reset refused", why, "Nothing was changed.");
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.groundwork.controller.command.reboot;
 
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
@@ -10,11 +12,14 @@ import io.groundwork.controller.engine.apply.ClusterServices;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.RestartGroup;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
+import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reboots the selected machines one after the other, or a group at a time, while their clusters
@@ -250,5 +256,48 @@ public final class RebootOperation implements Operation {
 
   private static void note(RunContext context, String text) {
     context.note(null, RebootHost.COMPONENT, text);
+  }
+
+  /**
+   * A round of reboots, before its first change.
+   *
+   * @param plan the services, of which the round starts those that are stopped
+   * @param hosts the selected machines
+   * @param waiting those of them that have work left, by name
+   * @param stopped the components whose service does not run, by host
+   */
+  private record RebootRound(
+      ClusterPlan plan,
+      ClusterPlan inventoryPlan,
+      RebootPreflight preflight,
+      List<RebootHost> hosts,
+      Map<String, RebootHost> waiting,
+      Map<String, List<String>> stopped)
+      implements IntendedChange {
+    ClusterServices services() {
+      return preflight.services();
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return waiting.isEmpty() && !inventoryPlan.hasDrift();
+    }
+
+    @Override
+    public List<Finding> ownFindings() {
+      return waiting.isEmpty() ? List.of() : preflight.check(waiting.values(), stopped);
+    }
+
+    @Override
+    public List<Finding> availabilityRisks(NodeQueries nodeQueries) {
+      return preflight.availabilityRisks(List.copyOf(waiting.keySet()), stopped);
+    }
+
+    @Override
+    public @Nullable Outage outage() {
+      return waiting.isEmpty()
+          ? null
+          : Outage.of(Outage.Kind.REBOOT, waiting.values().stream().map(RebootHost::host).toList());
+    }
   }
 }

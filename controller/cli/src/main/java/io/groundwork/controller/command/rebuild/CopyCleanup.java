@@ -37,7 +37,6 @@ import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,12 +190,10 @@ final class CopyCleanup {
     if (!steps.isEmpty()) {
       steps.add(AdviceStep.again());
       throw context.refuse(
-          new Event.Failed(
-              copy.host(),
-              "a copy of " + copy.original().name(),
-              "its data cannot be set aside where a directory is a mount point, a link or a share",
-              Advice.of(steps.stream().distinct().toArray(AdviceStep[]::new)),
-              ExitCodes.FAILED));
+          copy.host(),
+          "a copy of " + copy.original().name(),
+          "its data cannot be set aside where a directory is a mount point, a link or a share",
+          Advice.of(steps.stream().distinct().toArray(AdviceStep[]::new)));
     }
   }
 

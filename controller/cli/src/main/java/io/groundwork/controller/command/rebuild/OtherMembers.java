@@ -11,7 +11,6 @@ import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,12 +51,6 @@ record OtherMembers(RunContext context, PlanContext hosts, String rebuilt) {
           "Nothing was changed. Repair the other members first ('groundwork verify' shows what is wrong), then run this command again.");
     }
     steps.add(AdviceStep.again());
-    throw context.refuse(
-        new Event.Failed(
-            rebuilt,
-            "not rebuilt",
-            why,
-            Advice.of(steps.toArray(AdviceStep[]::new)),
-            ExitCodes.FAILED));
+    throw context.refuse(rebuilt, "not rebuilt", why, Advice.of(steps.toArray(AdviceStep[]::new)));
   }
 }

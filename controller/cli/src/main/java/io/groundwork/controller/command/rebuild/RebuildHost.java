@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.rebuild;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.rebuild.RebuildOperation.RebuildOptions;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.MemberRecovery;
@@ -8,12 +9,17 @@ import io.groundwork.controller.component.MemberRecovery.DataLoss;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RollingRestartPolicy;
+import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.baseline.MountStage;
 import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
+import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
 import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.KeyRetirement;
+import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.engine.RecordFiles;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
@@ -21,13 +27,23 @@ import io.groundwork.controller.engine.apply.CopyThrottles;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.Preflight;
+import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.GateTimeout;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
+import io.groundwork.controller.engine.gate.LiveVerification;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.engine.review.ChangeReview;
+import io.groundwork.controller.engine.review.IntendedChange;
+import io.groundwork.controller.report.Advice;
+import io.groundwork.controller.report.Advice.Premise;
+import io.groundwork.controller.report.AdviceStep;
+import io.groundwork.controller.report.AdviceStep.HostTask;
+import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -38,6 +54,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Installs a reinstalled machine again, after login, with its old ids. */
 final class RebuildHost {
@@ -137,11 +155,11 @@ final class RebuildHost {
       mountFirst(review, plan, mounts.get());
       return;
     }
-    context.stopAtError(UnmountedDisks.check(context, planContext, host, options.ignoredDisks()));
+    AbsentDisks disks = new AbsentDisks(context, planContext, host);
+    context.stopAtError(disks.unmounted(options.ignoredDisks()));
     if (!isInRound) {
       // A round has mounted the disks that its survey found.
-      context.stopAtError(
-          new OtherDisks(context, planContext, host).findings(options.acceptedLosses()));
+      context.stopAtError(disks.onOtherFileSystem(options.acceptedLosses()));
     }
     context.stopAtError(lost.findings(options.acceptedLosses()));
     List<String> question = new ArrayList<>();
@@ -289,5 +307,166 @@ final class RebuildHost {
 
   private void note(String text) {
     context.note(host.name(), "", text);
+  }
+
+  /**
+   * The installation of the one host, as the review sees it.
+   *
+   * @param isAway whether the host has yet to join a cluster, even if its services run
+   */
+  private record Rebuild(ClusterPlan plan, boolean deletesData, boolean isAway)
+      implements IntendedChange {
+    /** A host whose services all run is in use and was not reinstalled, even if it has drifted. */
+    @Override
+    public boolean isEmpty() {
+      return !isAway && (!plan.hasDrift() || serves(component -> true));
+    }
+
+    /** It changes one host, whose own gates say what it needs of the others. */
+    @Override
+    public boolean isRepair() {
+      return true;
+    }
+
+    @Override
+    public List<Finding> ownFindings() {
+      boolean isBroker =
+          plan.phaseList().phases().stream()
+              .anyMatch(
+                  each ->
+                      each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
+      return isBroker ? PendingUsers.refuseUnlisted(plan.planContext()) : List.of();
+    }
+
+    /** Checks whether these components have services on the host, and all of them run. */
+    boolean serves(Predicate<String> components) {
+      List<ClusterPlan.Item> services =
+          plan.items()
+              .filter(item -> item.resource() instanceof Service)
+              .filter(item -> components.test(item.component()))
+              .toList();
+      return !services.isEmpty()
+          && services.stream()
+              .map(ClusterPlan.Item::observation)
+              .allMatch(seen -> seen.error() == null && !seen.drift().needsStart());
+    }
+  }
+
+  /**
+   * Starts members during a rebuild without checking that they have their data. The rebuild has run
+   * stricter checks before, and the user has given up by name what would be lost.
+   */
+  private record RebuildRestartPolicy(RollingRestartPolicy rollingRestartPolicy)
+      implements RollingRestartPolicy {
+
+    @Override
+    public List<String> restartOrder(List<String> hosts, NodeQueries nodeQueries) {
+      return rollingRestartPolicy.restartOrder(hosts, nodeQueries);
+    }
+
+    @Override
+    public List<Step> stepsBetweenRestarts(String host) {
+      return rollingRestartPolicy.stepsBetweenRestarts(host);
+    }
+
+    @Override
+    public List<Gate> stopGates(String host) {
+      return rollingRestartPolicy.stopGates(host);
+    }
+
+    @Override
+    public List<Gate> startGates(String host) {
+      return rollingRestartPolicy.rebuildGates(host);
+    }
+
+    @Override
+    public Optional<Step> throttleCopies(RunControl run, Set<String> hosts) {
+      return rollingRestartPolicy.throttleCopies(run, hosts);
+    }
+
+    @Override
+    public boolean needsAllHosts() {
+      return rollingRestartPolicy.needsAllHosts();
+    }
+
+    @Override
+    public List<Finding> availabilityRisks(List<String> hosts, NodeQueries nodeQueries) {
+      return rollingRestartPolicy.availabilityRisks(hosts, nodeQueries);
+    }
+  }
+
+  /**
+   * A host whose units are all active, and which has no damaged file. A unit that keeps crashing is
+   * active most of the time, so only the gates show that there is nothing to do.
+   */
+  private record RunningHost(
+      RunContext context, String name, ClusterPlan plan, GateRunner gateRunner) {
+
+    void verify(boolean hasCopied) {
+      if (plan.hasDrift()) {
+        plan.report(context, true);
+        throw context.refuse(
+            name,
+            "not rebuilt",
+            "its services are running, so it needs no rebuild, but it differs from the inventory",
+            "Nothing was changed. Run: groundwork install --limit "
+                + plan.itemsByHost().keySet().stream()
+                    .filter(plan::hasDrift)
+                    .sorted()
+                    .collect(Collectors.joining(",")));
+      }
+      // The gates of its clusters would wait for a member that never comes.
+      Predicate<Gate> isOwn = gate -> name.equals(gate.host());
+      List<Gate> own = closed(isOwn);
+      own.stream()
+          .flatMap(gate -> gate.suspects().stream())
+          .filter(
+              suspect ->
+                  !plan.planContext()
+                      .facts()
+                      .getOrDefault(name, Facts.NONE)
+                      .isListening(suspect.unit()))
+          .findFirst()
+          .ifPresent(suspect -> context.refuse(failing(suspect.unit())));
+      if (!own.isEmpty() || !closed(isOwn.negate()).isEmpty()) {
+        throw new RunAbortedException("a gate is closed");
+      }
+      gateRunner.requireOpen(LiveVerification.due(plan.phaseList(), plan.planContext(), context));
+      context.note(
+          name,
+          "",
+          hasCopied
+              ? "the host has copied the rest, and is back in its cluster"
+              : "nothing to do: the machine was not reinstalled, or it has already been rebuilt");
+      context.hostOutcomes().markComplete(name);
+    }
+
+    private List<Gate> closed(Predicate<Gate> isChecked) {
+      PhaseList checked =
+          new PhaseList(
+              plan.phaseList().phases().stream()
+                  .map(phase -> phase.withGates(phase.gates().stream().filter(isChecked).toList()))
+                  .toList());
+      return new LiveVerification(gateRunner).checkReadOnly(checked);
+    }
+
+    private Event.Failed failing(String unit) {
+      Advice advice = Advice.when(Premise.CAUSE_REMOVED, AdviceStep.run("start", "--limit", name));
+      String directories = String.join(", ", new DamageSearch(context).directories(name, unit));
+      if (!directories.isEmpty()) {
+        advice =
+            advice.or(
+                Premise.DATA_DAMAGED,
+                HostTask.STOP_UNIT.on(name, unit),
+                HostTask.MOVE_AWAY.on(name, directories),
+                AdviceStep.again());
+      }
+      return new Event.Failed(
+          name,
+          "not rebuilt",
+          unit + " does not serve, see the closed gate above; no damaged file was found",
+          advice,
+          ExitCodes.FAILED);
+    }
   }
 }

@@ -1,12 +1,16 @@
 package io.groundwork.controller.command.rebuild;
 
+import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.command.execution.HostArgument;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.Baseline;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
+import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.ClusterMembers;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -16,6 +20,7 @@ import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.facts.UnreadableParts;
 import io.groundwork.controller.engine.members.MemberReader;
+import io.groundwork.controller.engine.members.NextCommand;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -24,6 +29,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.controller.session.HostKeys.Comparison;
+import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -243,5 +249,58 @@ public final class RebuildOperation implements Operation {
 
   private void note(RunContext context, String text) {
     context.runInputs().events().add(new Event.Note(name, "", text));
+  }
+
+  /**
+   * Finds a quorum that has no majority without its reinstalled hosts. Each of their rebuilds would
+   * wait for the others, so only install or recover can start them, on the data that survived.
+   *
+   * @param rest the other hosts
+   */
+  private record ReinstalledMajority(
+      RunContext context, PlanContext rest, Host host, HostKeys keys) {
+
+    /** Returns the refusal of the reinstalled host, with the way forward. */
+    Optional<Event.Failed> refusal() {
+      Inventory all = context.runInputs().inventory();
+      InstalledCluster installed = InstalledCluster.of(PlanContext.ofReached(all, rest.facts()));
+      for (MemberComponent component : context.components(MemberComponent.class)) {
+        String name = component.schema().name();
+        List<Host> voters = component.voters(all);
+        if (voters.stream().noneMatch(each -> each.name().equals(host.name()))) {
+          continue;
+        }
+        List<Host> others =
+            voters.stream()
+                .filter(each -> !each.name().equals(host.name()))
+                .filter(each -> installed.host(each).has(name))
+                .toList();
+        List<String> reinstalled =
+            others.stream().filter(each -> isReinstalled(each, name)).map(Host::name).toList();
+        if (!reinstalled.isEmpty()
+            && !new Quorum(others.size() + 1).isMajority(others.size() - reinstalled.size())) {
+          List<String> unaccepted =
+              reinstalled.stream().filter(each -> !rest.facts().containsKey(each)).toList();
+          boolean isAdopted = !component.requirements(all, host).takeovers().isEmpty();
+          return Optional.of(
+              NextCommand.reinstalledMajority(name, reinstalled, unaccepted, isAdopted)
+                  .failure(host.name()));
+        }
+      }
+      return Optional.empty();
+    }
+
+    private boolean isReinstalled(Host other, String component) {
+      Facts facts = rest.facts().get(other.name());
+      if (facts != null) {
+        InstalledMachine machine = new InstalledMachine(facts);
+        return !machine.isInstalled() && !machine.hasStarted(component + ".service");
+      }
+      try {
+        return !keys.compare(other).trusted();
+      } catch (SessionException e) {
+        return false; // The run has reported that it cannot be reached.
+      }
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RollingRestartPolicy;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.recovery.CopyHolder;
@@ -24,9 +23,7 @@ import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
-import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -86,16 +83,13 @@ record ClusterLosses(
         && hosts.facts().values().stream()
             .noneMatch(facts -> new InstalledMachine(facts).isInstalled())) {
       throw context.refuse(
-          new Event.Failed(
-              null,
-              "nothing to recover",
-              "no host has any data or record of the cluster",
-              Advice.when(Premise.NEW_HOST, AdviceStep.run("install"))
-                  .or(
-                      RollingRestartPolicy.dataBack(
-                          survey.voters().get(0).name(),
-                          survey.voters().get(0).directories().get(0))),
-              ExitCodes.FAILED));
+          null,
+          "nothing to recover",
+          "no host has any data or record of the cluster",
+          Advice.when(Premise.NEW_HOST, AdviceStep.run("install"))
+              .or(
+                  RollingRestartPolicy.dataBack(
+                      survey.voters().get(0).name(), survey.voters().get(0).directories().get(0))));
     }
   }
 
@@ -163,44 +157,19 @@ record ClusterLosses(
           .filter(each -> !survey.intact().contains(each))
           .forEach(each -> damaged.add(each.holder().name()));
     }
-    List<AdviceStep> steps =
-        new ArrayList<>(NextCommand.starts(members, (component, host) -> !damaged.contains(host)));
-    Set<String> outdated = outdatedBrokers(hosts);
-    boolean areAllStarted =
-        NextCommand.starts(
-                members,
-                (component, host) ->
-                    !damaged.contains(host) && (component.isQuorum() || !outdated.contains(host)))
-            .isEmpty();
     Optional<PartitionRepair> found =
-        areAllStarted ? PartitionRepair.find(context, hosts, options) : Optional.empty();
-    if (found.isPresent()) {
-      return found;
-    } else if (damaged.isEmpty() && !steps.isEmpty()) {
-      steps = new ArrayList<>(List.of(AdviceStep.run("start")));
-    }
-    for (String host : damaged) {
-      steps.add(AdviceStep.run("rebuild", "--host", host));
-    }
-    if (steps.isEmpty()) {
+        NextCommand.awaitsStart(members, damaged)
+            ? Optional.empty()
+            : PartitionRepair.find(context, hosts, options);
+    List<AdviceStep> steps = NextCommand.startsAndRebuilds(members, damaged);
+    if (found.isPresent() || steps.isEmpty()) {
       return found;
     }
     throw context.refuse(
-        new Event.Failed(
-            null,
-            "no recovery needed",
-            "a majority of the quorum has its data",
-            Advice.of(steps.toArray(AdviceStep[]::new)),
-            ExitCodes.FAILED));
-  }
-
-  /** Returns the hosts whose stopped broker has only a part of its data, such as an old backup. */
-  static Set<String> outdatedBrokers(PlanContext hosts) {
-    return hosts.hostsWith(Broker.NAME).stream()
-        .filter(
-            host -> new BrokerData(host, hosts.facts(host)).state() == BrokerData.State.INCOMPLETE)
-        .map(Host::name)
-        .collect(Collectors.toSet());
+        null,
+        "no recovery needed",
+        "a majority of the quorum has its data",
+        Advice.of(steps.toArray(AdviceStep[]::new)));
   }
 
   /** Checks whether members are down that start and rebuild would refuse for their stage. */

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.BrokerRegistered;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.PartitionDirectories;
@@ -33,8 +34,6 @@ import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.engine.review.Target;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
-import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.HostKeys;
 import io.groundwork.inventory.Host;
@@ -60,16 +59,16 @@ record ClusterReturn(
   void run(PlanContext before, Map<String, Set<Integer>> inSync, boolean areLossesShown) {
     if (new PresentStage(before).awaitsHandOver()) {
       throw context.refuse(
-          new Event.Failed(
-              null,
-              "install must run next",
-              "the controllers have stopped on the way back to ZooKeeper, and must hand the cluster to a broker",
-              Advice.of(AdviceStep.run("install"), AdviceStep.again()),
-              ExitCodes.FAILED));
+          null,
+          "install must run next",
+          "the controllers have stopped on the way back to ZooKeeper, and must hand the cluster to a broker",
+          Advice.of(AdviceStep.run("install"), AdviceStep.again()));
     }
     PlanContext whole = before;
     boolean hasHeldBroker = !new ControllerOnly(before).present().isEmpty();
-    boolean hasOutdatedBroker = !ClusterLosses.outdatedBrokers(before).isEmpty();
+    boolean hasOutdatedBroker =
+        before.hostsWith(Broker.NAME).stream()
+            .anyMatch(host -> new BrokerData(host, before.facts(host)).isOutdated());
     if (hasHeldBroker || hasOutdatedBroker || lacksInstalledBroker(before)) {
       whole = startWholeBrokers(before);
       electInSync(whole, inSync);

@@ -33,7 +33,7 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
 import io.groundwork.controller.report.Format;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
@@ -83,7 +83,7 @@ record HostReinstall(
           context.throwIfCancelled();
           if (failure.isPresent()) {
             context.report(
-                new Refusal(
+                new Issue(
                         "the program failed",
                         failure.get(),
                         "Fix the cause, then run the same command again.")

@@ -4,14 +4,20 @@ import io.groundwork.controller.command.generate.GeneratedFiles;
 import io.groundwork.controller.command.reboot.RebootOrder;
 import io.groundwork.controller.command.reinstall.ReinstallOptions.RoundChoice;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.security.ClusterKeys;
+import io.groundwork.controller.component.security.KeyRetirement;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.installed.HostProgress;
 import io.groundwork.controller.component.shared.installed.HostProgress.State;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
+import io.groundwork.controller.component.shared.installed.InventoryHistory;
 import io.groundwork.controller.component.shared.installed.ReinstallRecord;
 import io.groundwork.controller.engine.HostOutcomes;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.ClusterServices;
+import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.facts.Preflight.Access;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
@@ -279,5 +285,109 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
   static Event change(String host, Event.Outcome outcome) {
     return new Event.ResourceDone(
         host, COMPONENT, "Reinstall", "machine", outcome, List.of(), 0, null);
+  }
+
+  /** Ends a round before all hosts are done, and leaves none of them out of service. */
+  private record RoundAbandonment(
+      RunContext context, ReinstallOptions options, RecordCopies copies, NewHostKeys keys) {
+    void run(PlanContext hosts) {
+      ChangeReview review = new ChangeReview(context, ChangingCommand.REINSTALL);
+      review.require(hosts, all -> new IntendedChange.InCluster(all, false));
+      ReinstallRecord record = copies.record();
+      List<Host> left = copies.selected().stream().filter(record::awaits).toList();
+      if (left.isEmpty()) {
+        note(
+            "no round has a machine left"
+                + (record.lockOut() == null
+                    ? ""
+                    : ". The interrupted command, without --abandon, locks the old keys out"));
+        return;
+      }
+      String kept = "not reinstalled: " + String.join(", ", left.stream().map(Host::name).toList());
+      int number = record.round().number();
+      review.confirm(
+          options.consent(),
+          List.of(
+              "Round " + number + " will be abandoned; " + kept + ".",
+              "Make sure that no installation is pending: the record of their disks is dropped."));
+      for (Host host : left) {
+        if (record.of(host).state() == HostProgress.State.STOPPING) {
+          new HostReinstall(context, options, copies, keys, host).startAgain(hosts);
+        }
+      }
+      copies.write(copies.record().abandon());
+      copies.selected().forEach(host -> context.hostOutcomes().markComplete(host.name()));
+      note("round " + number + " is abandoned; " + kept + ". --again begins the next one");
+      if (SecuritySettings.wanted(hosts.inventory()).isEncrypted()) {
+        note("run install to lock out the old keys of the machines that were reinstalled");
+      }
+    }
+
+    private void note(String text) {
+      context.note(null, COMPONENT, text);
+    }
+  }
+
+  /**
+   * Locks the old keys out once the selected hosts are done, and closes the round. With members
+   * left, the limits of the run stay, and the retirement only warns.
+   *
+   * @param onAllHosts the run without its limit
+   */
+  private record RoundEnd(
+      RunContext context,
+      RunContext onAllHosts,
+      ReinstallOptions options,
+      RecordCopies copies,
+      PlanContext hosts) {
+    void run() {
+      retirement().lockOut(hosts);
+      close();
+    }
+
+    /** Ends a round that was interrupted here. An install may have done the rest since. */
+    void resume() {
+      boolean isOver = ClusterKeys.of(hosts).due() == null;
+      if (!options.dryRun()) {
+        if (hasSameInventory()) {
+          retirement().resumeLockOut(hosts);
+          close();
+        } else {
+          run();
+        }
+      }
+      if (options.again() && isOver) {
+        // The command may be the interrupted one, which must not wipe anything twice, or a new one.
+        throw context.refuse(
+            null,
+            "no new round has begun",
+            "the former one has reinstalled all its machines, but was interrupted at its end",
+            options.dryRun()
+                ? "Close it first: run reinstall without --again and --dry-run."
+                : "It is closed now. To reinstall the machines once more, run the command again.");
+      }
+    }
+
+    /**
+     * Checks whether the round ran with this inventory, and no other was installed since. Only then
+     * is all drift of the members left by the interrupted restarts.
+     */
+    private boolean hasSameInventory() {
+      String digest = InventoryHistory.digest(hosts.inventory());
+      return digest.equals(copies.record().lockOut())
+          && InstalledCluster.of(hosts).inventories().after(digest).isEmpty();
+    }
+
+    private KeyRetirement retirement() {
+      boolean isLast =
+          ClusterKeys.of(hosts).members().stream()
+              .map(name -> Objects.requireNonNull(hosts.inventory().hosts().get(name)))
+              .allMatch(copies.record()::isDone);
+      return new KeyRetirement(new StageControl(isLast ? onAllHosts : context));
+    }
+
+    private void close() {
+      copies.write(copies.record().withLockOut(null));
+    }
   }
 }

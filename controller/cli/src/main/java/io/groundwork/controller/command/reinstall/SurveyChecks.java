@@ -16,7 +16,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,7 +99,7 @@ final class SurveyChecks {
   private void checkReturn(MemberRecovery recovery) {
     HostCheck check = new HostCheck(findings, host, "reinstall-member");
     String seen = "its " + recovery.component() + " could not be rebuilt";
-    Refusal refusal = recovery.refusal().orElse(null);
+    Issue refusal = recovery.refusal().orElse(null);
     if (refusal != null) {
       check.error(seen, refusal.why(), refusal.next() + " " + leaveOut(host));
       return;

@@ -12,7 +12,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.RunScope;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
@@ -191,7 +191,7 @@ record HostRemoval(Host host, ComponentsToRemove componentsToRemove, Inventory r
       if (exit == null) {
         continue;
       }
-      Refusal refusal = exit.refusal();
+      Issue refusal = exit.refusal();
       if (refusal != null) {
         refuse(context, refusal.why(), refusal.next().isEmpty() ? next : refusal.next());
       }

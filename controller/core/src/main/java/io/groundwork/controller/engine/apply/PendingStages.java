@@ -16,7 +16,7 @@ import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The stages that follow from the facts, as far as they concern the run. */
 public record PendingStages(RunContext context, PlanContext planContext) {
-  private static final Refusal PENDING =
-      new Refusal(
+  private static final Issue PENDING =
+      new Issue(
           "install must run first",
           "the inventory contains a change of the cluster that takes several steps",
           "Run install, which performs them one by one, then run this command again.");
@@ -107,9 +107,8 @@ public record PendingStages(RunContext context, PlanContext planContext) {
       Gate gate = Objects.requireNonNull(clusters().get(name)).rebuildGate(planContext, own);
       if (gate == null) {
         throw context.refuse(
-            new Refusal(
-                    PENDING.what(),
-                    PENDING.why(),
+            PENDING
+                .withNext(
                     PENDING.next()
                         + " If a member has lost its data during a change of TLS, or of a quorum's members or their mode, run groundwork recover.")
                 .failure(null));

@@ -7,7 +7,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PlanEffects;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +35,8 @@ public final class PendingTakeovers {
   /** Refuses a command that would stop or start the units of another installation. */
   public static List<Event.Failed> refusals(PlanContext planContext) {
     List<String> hosts = hosts(planContext);
-    Refusal refusal =
-        new Refusal(
+    Issue refusal =
+        new Issue(
             "install must run first",
             "the members on " + String.join(", ", hosts) + " have not been taken over yet",
             "Run groundwork install, then run this command again.");

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -227,7 +228,7 @@ public final class Preflight {
    *     lost
    */
   public <T> T observe(PlanContext planContext, Function<PlanContext, T> observation) {
-    return new HostObservation(context).observe(planContext, observation, this::withoutLostHosts);
+    return observeRemaining(planContext, observation, this::withoutLostHosts);
   }
 
   /**
@@ -237,8 +238,7 @@ public final class Preflight {
    * @param observation as for {@link #observe}
    */
   public <T> T observeReadOnly(PlanContext planContext, Function<PlanContext, T> observation) {
-    return new HostObservation(context)
-        .observe(planContext, observation, this::withLostHostsUnreachable);
+    return observeRemaining(planContext, observation, this::withLostHostsUnreachable);
   }
 
   private PlanContext withoutLostHosts(PlanContext planContext, Set<String> lost) {
@@ -283,5 +283,42 @@ public final class Preflight {
   public void describeVulnerabilities(PlanContext planContext) {
     VulnerabilityCheck.check(planContext, runInputs.components().values())
         .forEach(runInputs.events()::add);
+  }
+
+  /** Repeats an observation of the hosts without those that are lost during it. */
+  private <T> T observeRemaining(
+      PlanContext planContext,
+      Function<PlanContext, T> observation,
+      BiFunction<PlanContext, Set<String>, PlanContext> withoutLost) {
+    PlanContext remaining = planContext;
+    while (true) {
+      try {
+        return observation.apply(remaining);
+      } catch (SessionException e) {
+        context.throwIfCancelled();
+        Set<String> lost = new TreeSet<>();
+        giveUp(e, lost);
+        if (!remaining.facts().keySet().containsAll(lost)) {
+          throw e;
+        }
+        context.hostOutcomes().markUnreachable(lost);
+        remaining = withoutLost.apply(remaining, lost);
+      }
+    }
+  }
+
+  /**
+   * Records all lost hosts. If several are lost at once, the first exception contains the others as
+   * suppressed.
+   */
+  private void giveUp(SessionException e, Set<String> lost) {
+    if (lost.add(e.host())) {
+      context.continueWithoutHost(e);
+    }
+    for (Throwable other : e.getSuppressed()) {
+      if (other instanceof SessionException another) {
+        giveUp(another, lost);
+      }
+    }
   }
 }

@@ -10,7 +10,7 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public record ClockCorrect(String host, List<String> others) implements Gate {
         .withShortTimeouts().findClosedGates(gates).keySet().stream()
             .map(
                 gate ->
-                    new Refusal(
+                    new Issue(
                             "nothing was started",
                             "its clock is wrong after a reboot, see the closed gate above",
                             "Set the clock, then run the command again.")

@@ -5,10 +5,15 @@ import io.groundwork.agent.diagnosis.Sign;
 import io.groundwork.agent.diagnosis.Symptoms;
 import io.groundwork.agent.diagnosis.Symptoms.Section;
 import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Takeover;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.controller.diagnosis.FailureCause;
@@ -21,6 +26,8 @@ import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Reason;
 import io.groundwork.controller.report.SupportFiles;
 import io.groundwork.controller.session.SessionException;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -283,5 +290,62 @@ final class Diagnostics {
     return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
         .map(line -> line.length() <= MOST_LINE ? line : line.substring(0, MOST_LINE) + "...")
         .collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * Recognizes a former process that runs again beside the service which has taken its place. The
+   * service then logs errors about ports, locks or permissions, and none of them is the cause.
+   */
+  private record ReturnedProcess(RunContext context) {
+    private static final int SEARCH_MILLIS = 20_000;
+
+    /**
+     * Reports such a process, and returns it as a sign.
+     *
+     * @param unit that has failed; empty if none is concerned
+     */
+    Optional<Sign> sign(String host, String unit) {
+      Optional<Sign> sign =
+          find(host, unit)
+              .map(
+                  process ->
+                      new Sign(
+                          Sign.Kind.FORMER_PROCESS,
+                          Takeover.runsAgain(process),
+                          Map.of("pid", String.valueOf(process.pid()))));
+      sign.ifPresent(found -> context.note(host, "", found.line()));
+      return sign;
+    }
+
+    private Optional<FormerProcess> find(String host, String unit) {
+      List<TakeoverTarget> targets = targets(host, unit);
+      if (targets.isEmpty()) {
+        return Optional.empty();
+      }
+      FormerMembers.Query query = new FormerMembers.Query(targets, SEARCH_MILLIS);
+      return context
+          .sessionPool()
+          .ask(host, query)
+          .map(FormerMembers::members)
+          .orElse(List.of())
+          .stream()
+          .filter(
+              member ->
+                  member.stage() == FormerMember.Stage.BEGUN
+                      || member.stage() == FormerMember.Stage.TAKEN_OVER)
+          .findFirst()
+          .map(FormerMember::process);
+    }
+
+    private List<TakeoverTarget> targets(String name, String unit) {
+      Inventory inventory = context.runInputs().inventory();
+      Host host = inventory.hosts().get(name);
+      return host == null
+          ? List.of()
+          : context.components(host).stream()
+              .flatMap(component -> component.requirements(inventory, host).takeovers().stream())
+              .filter(target -> target.unit().equals(unit))
+              .toList();
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.groundwork.controller.engine.gate;
 
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Sysctl;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -8,18 +10,22 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.shared.check.SysctlOverrideCheck;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.PhaseList.HostPhase;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -63,7 +69,7 @@ public final class LiveCheckRunner {
 
   /** Reports the kernel settings of these phases that other files override at the next boot. */
   public void reportKernelSettings(PhaseList phaseList, PlanContext planContext) {
-    KernelSettingOverrides.findings(context, phaseList, planContext).forEach(this::report);
+    kernelOverrides(phaseList, planContext).forEach(this::report);
   }
 
   /** Returns what the running services report, for all hosts of the run. */
@@ -105,12 +111,7 @@ public final class LiveCheckRunner {
   public PendingChecks begin(PhaseList phaseList, PlanContext planContext) {
     List<CompletableFuture<List<Finding>>> checks = new ArrayList<>();
     checks.add(
-        context
-            .executor()
-            .start(
-                () ->
-                    reportLasting(
-                        KernelSettingOverrides.findings(context, phaseList, planContext))));
+        context.executor().start(() -> reportLasting(kernelOverrides(phaseList, planContext))));
     for (Component component : context.components()) {
       if (!planContext.hostsWith(component.schema().name()).isEmpty()) {
         checks.add(context.executor().start(() -> reportLasting(ask(planContext, component))));
@@ -260,5 +261,26 @@ public final class LiveCheckRunner {
     if (reported.add(finding)) {
       context.report(finding);
     }
+  }
+
+  /** Warns of kernel settings that another file on the host overrides at the next boot. */
+  private List<Finding> kernelOverrides(PhaseList phaseList, PlanContext planContext) {
+    List<CompletableFuture<List<Finding>>> hosts = new ArrayList<>();
+    for (String host : planContext.facts().keySet()) {
+      Map<String, String> settings = new TreeMap<>();
+      for (HostPhase hostPhase : phaseList.hostPhases(host)) {
+        for (Resource resource : hostPhase.resources()) {
+          if (resource instanceof Sysctl sysctl) {
+            settings.put(sysctl.key(), sysctl.value());
+          }
+        }
+      }
+      if (!settings.isEmpty()) {
+        SysctlOverrideCheck check =
+            new SysctlOverrideCheck(context.sessionPool(), host, Level.WARNING);
+        hosts.add(context.executor().start(() -> check.findings(settings)));
+      }
+    }
+    return HostExecutor.awaitAll(hosts).stream().flatMap(List::stream).toList();
   }
 }

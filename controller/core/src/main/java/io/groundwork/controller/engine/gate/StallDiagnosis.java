@@ -10,8 +10,8 @@ import io.groundwork.controller.engine.facts.FrozenMembers;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.Reason;
-import io.groundwork.controller.report.StatusKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -217,16 +217,12 @@ final class StallDiagnosis {
           MemberConnections.ofCluster(context, component).stream()
               .map(
                   found ->
-                      new StallCause(
+                      StallCause.of(
                           Effect.DELAYS,
-                          new Reason(
-                              Objects.requireNonNull(found.host()),
-                              "",
-                              found.check(),
-                              found.seen() + "; " + found.why(),
-                              found.action(),
-                              ""),
-                          found.advice()))
+                          Objects.requireNonNull(found.host()),
+                          found.check(),
+                          found.issue(),
+                          ""))
               .toList();
       last = new TestedMembers(nanos(), causes);
       tested.put(component, last);
@@ -237,16 +233,12 @@ final class StallDiagnosis {
   private void warn(Gate gate, StallCause cause) {
     Reason reason = cause.reason();
     Finding finding =
-        new Finding(
-            reason.host(),
-            "stalled",
-            Event.Level.WARNING,
-            gate.component() + " waits for this host",
-            reason.explanation(),
-            reason.nextStep(),
-            false,
-            cause.advice(),
-            StatusKind.OTHER);
+        new Issue(
+                gate.component() + " waits for this host",
+                reason.explanation(),
+                reason.nextStep(),
+                cause.advice())
+            .finding(reason.host(), "stalled", Event.Level.WARNING);
     if (warned.add(finding)) {
       context.report(finding);
     }

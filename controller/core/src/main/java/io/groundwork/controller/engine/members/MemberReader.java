@@ -126,8 +126,13 @@ public final class MemberReader {
       state = MemberState.NEVER_RUN;
     } else if (!gone.isEmpty()) {
       state = MemberState.EMPTY;
+    } else if (!errors.isEmpty()) {
+      state = MemberState.DISK_REFUSED;
     } else {
-      state = errors.isEmpty() ? MemberState.STOPPED : MemberState.DISK_REFUSED;
+      state =
+          component.isOutdated(host, hosts.facts(host))
+              ? MemberState.OUTDATED
+              : MemberState.STOPPED;
     }
     return new MemberReading(member, state, gone, errors);
   }

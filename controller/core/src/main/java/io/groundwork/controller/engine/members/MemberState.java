@@ -19,12 +19,20 @@ public enum MemberState {
   DAMAGED,
   /** A check refuses its disk: that is full, cannot be written, or lacks a log. */
   DISK_REFUSED,
+  /** It has only a part of its data, as after an old backup. Others must lead what it lacks. */
+  OUTDATED,
+
   /** Nothing is known against its start. */
   STOPPED;
 
   /** Checks whether the member should run, does not, and can be read. */
   public boolean isDown() {
-    return lacksData() || this == DISK_REFUSED || this == STOPPED;
+    return lacksData() || this == DISK_REFUSED || mayStart();
+  }
+
+  /** Checks whether start is the next command. Its gates decide about an outdated member. */
+  boolean mayStart() {
+    return this == STOPPED || this == OUTDATED;
   }
 
   /** Checks whether only other members can give the member its data. */

@@ -9,6 +9,7 @@ import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Issue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +112,7 @@ public final class NextCommand {
     List<AdviceStep> steps = new ArrayList<>();
     for (ComponentMembers members : components) {
       List<String> intact =
-          members.hosts(MemberState.STOPPED::equals).stream()
+          members.hosts(MemberState::mayStart).stream()
               .filter(host -> isWantedOn.test(members.component(), host))
               .toList();
       if (intact.isEmpty()) {
@@ -126,6 +127,55 @@ public final class NextCommand {
           AdviceStep.run("start", "--only", members.name(), "--limit", String.join(",", intact)));
     }
     return steps;
+  }
+
+  /**
+   * Checks whether a member can be started that has all its data. Which partitions are lost is
+   * known only once all such members run.
+   *
+   * @param damaged the hosts that need a rebuild
+   */
+  public static boolean awaitsStart(List<ComponentMembers> components, Set<String> damaged) {
+    List<String> outdated =
+        components.stream()
+            .flatMap(each -> each.hosts(MemberState.OUTDATED::equals).stream())
+            .toList();
+    return !starts(
+            components,
+            (component, host) ->
+                !damaged.contains(host) && (component.isQuorum() || !outdated.contains(host)))
+        .isEmpty();
+  }
+
+  /** Returns the commands for a cluster whose quorum has its data; none if all members serve. */
+  public static List<AdviceStep> startsAndRebuilds(
+      List<ComponentMembers> components, Set<String> damaged) {
+    List<AdviceStep> steps =
+        new ArrayList<>(starts(components, (component, host) -> !damaged.contains(host)));
+    damaged.forEach(host -> steps.add(AdviceStep.run("rebuild", "--host", host)));
+    return damaged.isEmpty() && !steps.isEmpty() ? List.of(AdviceStep.run("start")) : steps;
+  }
+
+  /**
+   * Advises on a quorum whose majority has new systems, so that each rebuild would wait for the
+   * others.
+   *
+   * @param unaccepted the reinstalled hosts whose new host keys only rebuild can accept
+   * @param isAdopted whether install would look for a running member to take over, and find none
+   */
+  public static Issue reinstalledMajority(
+      String component, List<String> others, List<String> unaccepted, boolean isAdopted) {
+    String starter = isAdopted ? "recover" : "install";
+    AdviceStep recover = AdviceStep.run("recover");
+    AdviceStep next =
+        unaccepted.isEmpty()
+            ? AdviceStep.run(starter)
+            : AdviceStep.run("rebuild", "--host", unaccepted.get(0));
+    return new Issue(
+        "not rebuilt",
+        "%s has no majority without this host and %s; once rebuild has accepted all new host keys, %s starts them on the data that survived"
+            .formatted(component, String.join(", ", others), starter),
+        next.equals(recover) ? Advice.of(next) : Advice.of(next).or(Premise.DATA_LOST, recover));
   }
 
   /** Returns the hosts that need a rebuild, since a member has lost its data or its system. */

@@ -1,7 +1,11 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.takeover.DataPlace;
+import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
@@ -10,27 +14,38 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
+import io.groundwork.controller.component.shared.service.HandBackValues;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.RunInputs;
 import io.groundwork.controller.engine.facts.GatherConditions;
 import io.groundwork.controller.engine.facts.TakeoverChecks;
 import io.groundwork.controller.engine.facts.UnreadableParts;
+import io.groundwork.controller.engine.plan.AdoptedMember;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.preflight.NodeConditions;
 import io.groundwork.controller.preflight.PreflightChecks;
+import io.groundwork.controller.preflight.PrerequisiteChecks;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all components for their findings. Commands that change something get them through {@link
@@ -210,7 +225,7 @@ public record ComponentChecks(RunContext context) {
     for (Component component : context.components()) {
       String name = component.schema().name();
       for (Host host : hosts.hostsWith(name)) {
-        Refusal refusal =
+        Issue refusal =
             removal.components().contains(name) && removal.hosts().contains(host.name())
                 ? component.revertBlockedBy(
                     hosts, host, change.deletesData() || change.keepsCluster(name))
@@ -234,5 +249,98 @@ public record ComponentChecks(RunContext context) {
         .filter(finding -> context.isInScope(finding.host()))
         .distinct()
         .toList();
+  }
+
+  /** Finds the members of a hand-back that their former installation can no longer run. */
+  private record HandBackObstacles(RunInputs runInputs, ClusterPlan plan) {
+
+    /** Returns the refusal for the first one; empty if there is none, or nothing is handed back. */
+    Optional<Event.Failed> first() {
+      if (runInputs.components().keySet().stream()
+          .allMatch(component -> HandBackValues.handBack(plan.drifted(component)).isEmpty())) {
+        return Optional.empty();
+      }
+      for (AdoptedMember member : AdoptedMember.all(runInputs, plan.planContext())) {
+        String change = changeSinceTakeover(member);
+        if (change != null) {
+          return Optional.of(
+              new Issue(
+                      "reset refused",
+                      "the former installation can no longer run "
+                          + member.component()
+                          + ": "
+                          + change,
+                      "Nothing was changed. Take the change back with install, if that is possible."
+                          + " To stop the cluster and remove Groundwork's installation, add"
+                          + " --no-hand-back.")
+                  .failure(member.host().name()));
+        }
+      }
+      return Optional.empty();
+    }
+
+    private @Nullable String changeSinceTakeover(AdoptedMember member) {
+      FormerMember former = member.former();
+      if (member.state() != AdoptedMember.State.TAKEN_OVER || former == null) {
+        return null;
+      }
+      String change =
+          runInputs.components().get(member.component()) instanceof ClusteredComponent clustered
+              ? clustered.changeSinceTakeover(plan.planContext(), member.host(), former)
+              : null;
+      Set<String> then = new TreeSet<>(former.data().stream().map(DataPlace::wanted).toList());
+      return change != null || then.equals(Set.copyOf(member.target().directories()))
+          ? change
+          : "it was taken over with its data in "
+              + String.join(", ", then)
+              + ", but the inventory has other directories";
+    }
+  }
+
+  /** Checks whether each host can get and start what the selected components bring. */
+  private static final class SupplyChecks {
+    private final RunContext context;
+    private final PlanContext hosts;
+    private final boolean canPlan;
+    private @Nullable PhaseList phases;
+
+    SupplyChecks(RunContext context, PlanContext hosts, boolean canPlan) {
+      this.context = context;
+      this.hosts = hosts;
+      this.canPlan = canPlan;
+    }
+
+    /** Returns checks that can run at the same time. */
+    List<Consumer<Findings>> all(NodeConditions conditions) {
+      List<Consumer<Findings>> checks = new ArrayList<>();
+      Map<String, Prerequisites> byHost = new HashMap<>();
+      for (Component component : context.components()) {
+        for (Host host : context.selectedHosts(hosts, component)) {
+          byHost.merge(host.name(), component.prerequisites(hosts, host), Prerequisites::and);
+          checks.add(
+              found -> component.preflightSources(hosts, host, context.sessionPool(), found));
+        }
+      }
+      for (Host host : hosts.inventory().hosts().values()) {
+        Prerequisites needed = byHost.get(host.name());
+        Condition condition = conditions.byHost().get(host.name());
+        if (needed != null && condition != null) {
+          checks.add(
+              found ->
+                  new PrerequisiteChecks(hosts, host, needed, condition.hardening(), found)
+                      .check(context.sessionPool(), () -> canPlan ? resources(host) : List.of()));
+        }
+      }
+      return checks;
+    }
+
+    private synchronized List<Resource> resources(Host host) {
+      if (phases == null) {
+        phases = PhaseList.of(context, hosts);
+      }
+      return phases.hostPhases(host.name()).stream()
+          .flatMap(phase -> phase.resources().stream())
+          .toList();
+    }
   }
 }

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.takeover.FormerMember;
@@ -33,6 +34,7 @@ import io.groundwork.controller.component.kafka.broker.KafkaPreflight;
 import io.groundwork.controller.component.kafka.broker.KafkaValidation;
 import io.groundwork.controller.component.kafka.broker.LogDirectoryCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.BrokerData;
 import io.groundwork.controller.component.kafka.cluster.BrokerId;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.BrokersDeregistered;
@@ -100,6 +102,11 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   @Override
   public List<Host> voters(Inventory inventory) {
     return inventory.with(Controllers.NAME).isEmpty() ? Controllers.hosts(inventory) : List.of();
+  }
+
+  @Override
+  public boolean isOutdated(Host host, Facts facts) {
+    return new BrokerData(host, facts).isOutdated();
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import io.groundwork.agent.former.FormerProcess;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ public record FormerMemberSettings(
     Map<String, String> properties,
     SortedMap<Integer, String> servers,
     List<String> notes,
-    List<Refusal> refusals) {
+    List<Issue> refusals) {
 
   /** Reads the settings of a ZooKeeper process. */
   public static FormerMemberSettings of(FormerProcess process) {
@@ -65,7 +65,7 @@ public record FormerMemberSettings(
     private final FormerProcess process;
     private final Map<String, String> properties;
     private final List<String> notes = new ArrayList<>();
-    private final List<Refusal> refusals = new ArrayList<>();
+    private final List<Issue> refusals = new ArrayList<>();
 
     Reader(FormerProcess process) {
       this.process = process;
@@ -104,7 +104,7 @@ public record FormerMemberSettings(
     }
 
     private void refuse(String why, String edit) {
-      refusals.add(new Refusal("ZooKeeper cannot be taken over", why, edit + ROLL));
+      refusals.add(new Issue("ZooKeeper cannot be taken over", why, edit + ROLL));
     }
 
     private void refuseOtherEnsembles() {

@@ -4,7 +4,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -82,7 +82,7 @@ record MembershipChange(
 
   /** Reports errors if there is no safe way to change the ensemble. */
   void check(Findings findings) {
-    Refusal refused = steps.refused();
+    Issue refused = steps.refused();
     HostCheck check = check(findings, ensemble.queryHost());
     if (refused != null) {
       check.error(refused);
@@ -185,7 +185,7 @@ record MembershipChange(
    *     wanted state
    * @param refused why there are no safe steps; else null
    */
-  record MembershipSteps(List<Set<Integer>> states, @Nullable Refusal refused) {
+  record MembershipSteps(List<Set<Integer>> states, @Nullable Issue refused) {
 
     private static final String WHAT = "the members cannot be changed in this way";
 
@@ -210,18 +210,18 @@ record MembershipChange(
                   + " this list by hand, restart them one at a time, then run install.");
         }
       }
-      Refusal refusal = refusal(from, wanted, lists.size() > 1);
+      Issue refusal = refusal(from, wanted, lists.size() > 1);
       return refusal == null
           ? new MembershipSteps(states(from, wanted, lists.size() > 1), null)
           : new MembershipSteps(List.of(), refusal);
     }
 
-    private static @Nullable Refusal refusal(
+    private static @Nullable Issue refusal(
         Set<Integer> from, Set<Integer> wanted, boolean interrupted) {
       Set<Integer> gone = minus(from, wanted);
       Set<Integer> added = minus(wanted, from);
       if (gone.size() > 1 || (!gone.isEmpty() && (interrupted || !added.isEmpty()))) {
-        return new Refusal(
+        return new Issue(
             WHAT,
             "with a direct change from members "
                 + from
@@ -235,7 +235,7 @@ record MembershipChange(
                 + " remove --host NAME.");
       }
       return from.size() == 1 && !added.isEmpty()
-          ? new Refusal(
+          ? new Issue(
               WHAT,
               "a standalone server ("
                   + from
@@ -272,7 +272,7 @@ record MembershipChange(
     }
 
     private static MembershipSteps refuse(String why, String action) {
-      return new MembershipSteps(List.of(), new Refusal(WHAT, why, action));
+      return new MembershipSteps(List.of(), new Issue(WHAT, why, action));
     }
 
     private static int distance(Set<Integer> a, Set<Integer> b) {

@@ -44,7 +44,7 @@ import io.groundwork.controller.component.kubeadm.machine.NodeSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubernetes.UserManifests;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -259,21 +259,20 @@ public final class KubeadmComponent
   }
 
   @Override
-  public @Nullable Refusal revertBlockedBy(
-      PlanContext planContext, Host host, boolean deletesData) {
+  public @Nullable Issue revertBlockedBy(PlanContext planContext, Host host, boolean deletesData) {
     KubeNode node = KubeNode.of(planContext, host);
     Optional<KubernetesCluster> cluster = KubernetesCluster.of(planContext);
     if (!node.isMember() && !node.isInterrupted()) {
       return null;
     }
     if (cluster.isEmpty() || ClusterPreflight.isForeign(planContext, cluster.get(), node)) {
-      return new Refusal(
+      return new Issue(
           "reset refused",
           "it is a node of a Kubernetes cluster",
           "Nothing was changed. Drain the node and run kubeadm reset on it first.");
     }
     return node.settings().controlPlane() && !deletesData
-        ? new Refusal(
+        ? new Issue(
             "reset refused",
             "it holds the data of the Kubernetes cluster",
             "Nothing was changed. To delete them, too, add --delete-data "

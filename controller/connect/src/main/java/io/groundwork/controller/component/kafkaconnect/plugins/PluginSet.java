@@ -16,7 +16,7 @@ import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -153,8 +153,8 @@ public record PluginSet(
   }
 
   /** Returns the plug-ins whose archives say that they need a newer Java. */
-  public List<Refusal> tooNewFor(HostJdk jdk) {
-    List<Refusal> refusals = new ArrayList<>();
+  public List<Issue> tooNewFor(HostJdk jdk) {
+    List<Issue> refusals = new ArrayList<>();
     byName.forEach(
         (name, file) -> {
           int needed = Integer.parseInt(file.release().getOrDefault(ArchiveInfo.NEEDED_JAVA, "0"));
@@ -165,8 +165,8 @@ public record PluginSet(
     return refusals;
   }
 
-  static Refusal newerJava(String name, int needed, HostJdk jdk) {
-    return new Refusal(
+  static Issue newerJava(String name, int needed, HostJdk jdk) {
+    return new Issue(
         "plug-in " + name + " needs Java " + needed,
         "the workers have Java " + jdk.version(),
         "Set %s.archive to a release for Java %d, or %s to a JDK %d."

@@ -14,8 +14,8 @@ import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorsInKafka;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
-import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Event.Level;
+import io.groundwork.controller.report.Issue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ record PluginsLoad(
     if (scan.unchecked() != null) {
       return new Verdict.Pass(scan.unchecked());
     }
-    List<Refusal> refusals;
+    List<Issue> refusals;
     try {
       refusals = refusals(PluginListing.parse(scan), inUse(nodeQueries));
     } catch (IOException e) {
@@ -83,9 +83,7 @@ record PluginsLoad(
       return new Verdict.Pass(names + " with " + runtime());
     }
     return new Verdict.Never(
-        refusals.stream()
-                .map(each -> each.what() + ": " + each.why() + ". " + each.next())
-                .collect(Collectors.joining(" "))
+        refusals.stream().map(Issue::text).collect(Collectors.joining(" "))
             + " No worker was stopped");
   }
 
@@ -95,11 +93,7 @@ record PluginsLoad(
     HostAnswer.Plugins scan = scan(nodeQueries).optional().orElse(null);
     if (scan != null && scan.unchecked() == null) {
       refusals(PluginListing.parse(scan), reportedInUse(nodeQueries).orElse(List.of()))
-          .forEach(
-              each ->
-                  findings.add(
-                      Finding.error(
-                          null, "connect-plugins", each.what(), each.why(), each.next())));
+          .forEach(each -> findings.add(each.finding(null, "connect-plugins", Level.ERROR)));
     }
   }
 
@@ -123,8 +117,8 @@ record PluginsLoad(
     return "Kafka " + alike.get(0).release().version() + " on Java " + jdk.feature();
   }
 
-  private List<Refusal> refusals(PluginListing listing, List<UsedClass> inUse) {
-    List<Refusal> refusals = new ArrayList<>();
+  private List<Issue> refusals(PluginListing listing, List<UsedClass> inUse) {
+    List<Issue> refusals = new ArrayList<>();
     plugins.byName().keySet().forEach(name -> unusable(name, listing).ifPresent(refusals::add));
 
     List<String> available = new ArrayList<>(listing.builtIn());
@@ -136,7 +130,7 @@ record PluginsLoad(
     List<UsedClass> lost = inUse.stream().filter(isMissing).toList();
     for (UsedClass used : lost) {
       refusals.add(
-          new Refusal(
+          new Issue(
               used.user() + " would lose the class " + used.name() + " (" + used.setting() + ")",
               whyMissing(used, listing),
               "Keep a plug-in that has it. Or first change the connector with the present plug-ins, or remove it."));
@@ -145,7 +139,7 @@ record PluginsLoad(
       if (isMissing.test(used) && !lost.contains(used)) {
         String nearest = used.nearest(available);
         refusals.add(
-            new Refusal(
+            new Issue(
                 used.user() + ": " + used.setting() + " names the unknown class " + used.name(),
                 whyMissing(used, listing),
                 nearest == null
@@ -156,7 +150,7 @@ record PluginsLoad(
     return refusals;
   }
 
-  private Optional<Refusal> unusable(String name, PluginListing listing) {
+  private Optional<Issue> unusable(String name, PluginListing listing) {
     String directory = plugins.directory(name);
     String setting = PluginSet.setting(name) + ".archive";
     OptionalInt java = listing.neededJava(directory);
@@ -171,7 +165,7 @@ record PluginsLoad(
             .cause(directory)
             .map(
                 cause ->
-                    new Refusal(
+                    new Issue(
                         "plug-in " + name + " does not load with " + runtime(),
                         cause,
                         "Set "
@@ -179,7 +173,7 @@ record PluginsLoad(
                             + " to a complete release for this Kafka, or set kafka-connect.version to one that it supports."))
             .orElseGet(
                 () ->
-                    new Refusal(
+                    new Issue(
                         "plug-in " + name + " has no class that Connect can use",
                         "plug-ins do not see each other, so a library alone is of no use",
                         "Set "

@@ -9,7 +9,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ public record WorkerRecovery(PlanContext rest) implements MemberRecovery {
 
   /** Returns how the worker on a host leaves for good. */
   public MemberExit exit(Host host) {
-    Refusal refusal =
+    Issue refusal =
         rest.inventory().with(Worker.NAME).isEmpty()
             ? MemberExit.refuse(
                 host,

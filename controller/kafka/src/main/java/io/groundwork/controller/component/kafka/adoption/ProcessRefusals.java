@@ -6,7 +6,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.component.zookeeper.FormerMemberSettings;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 
 /** Refuses processes that Groundwork's cannot replace, each with the steps to take. */
 public record ProcessRefusals(AdoptionFindings findings) {
@@ -120,14 +120,14 @@ public record ProcessRefusals(AdoptionFindings findings) {
               + AGAIN);
       return;
     }
-    for (Refusal refusal : FormerMemberSettings.of(member.process()).refusals()) {
+    for (Issue refusal : FormerMemberSettings.of(member.process()).refusals()) {
       findings.refuse(member.host(), refusal.what(), refusal.why(), refusal.next());
     }
   }
 
   private void checkKafka(FoundMember member) {
     Violation unsupported = KafkaSettings.unsupportedIfAdopted(member.version());
-    Refusal ofKraft = member.isKraft() ? member.kraft().refusal() : null;
+    Issue ofKraft = member.isKraft() ? member.kraft().refusal() : null;
     if (!member.version().atLeast("2.4")) {
       refuseOldKafka(member, member.version().text());
     } else if (unsupported != null) {

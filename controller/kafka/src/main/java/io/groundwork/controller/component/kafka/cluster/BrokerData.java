@@ -47,6 +47,10 @@ public record BrokerData(Host host, Facts facts) {
     return isGuardClosed() || change.process().launch() == null ? State.RESTORED : State.INTACT;
   }
 
+  public boolean isOutdated() {
+    return state() == State.INCOMPLETE;
+  }
+
   public boolean isGuardClosed() {
     return HostData.of(facts).isGuardClosed(Broker.UNIT);
   }

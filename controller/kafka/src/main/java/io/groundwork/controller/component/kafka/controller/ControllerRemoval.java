@@ -9,7 +9,7 @@ import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +57,7 @@ public record ControllerRemoval(Host host, Controllers rest, int id) {
         "its controller would follow the others again");
   }
 
-  private @Nullable Refusal refusal() {
+  private @Nullable Issue refusal() {
     if (rest.isFixed()) {
       return FixedVoters.removal(
           host,

@@ -11,7 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import java.util.Set;
 record FixedVoters(Host host) {
 
   /** Returns the refusal to remove such a controller. */
-  static Refusal removal(Host host, String why) {
+  static Issue removal(Host host, String why) {
     return MemberExit.refuse(
         host,
         why + ", and Groundwork cannot change the voters of such a cluster",

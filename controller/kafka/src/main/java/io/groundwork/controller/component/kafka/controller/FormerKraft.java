@@ -9,7 +9,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.kafka.process.ZooKeeperClient;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.value.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ public record FormerKraft(FormerProcess process, Version version) {
   }
 
   /** Returns why it cannot be taken over; null if it can. */
-  public @Nullable Refusal refusal() {
+  public @Nullable Issue refusal() {
     if (!version.atLeast("3.3")) {
       return refuse(
           "Kafka " + version + " with KRaft is a preview",
@@ -62,8 +62,8 @@ public record FormerKraft(FormerProcess process, Version version) {
         : null;
   }
 
-  private static Refusal refuse(String why, String next) {
-    return new Refusal("KRaft cannot be taken over", why, next);
+  private static Issue refuse(String why, String next) {
+    return new Issue("KRaft cannot be taken over", why, next);
   }
 
   /** Returns the port of a controller that is not refused. */

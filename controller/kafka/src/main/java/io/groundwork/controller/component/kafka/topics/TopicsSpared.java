@@ -52,7 +52,7 @@ record TopicsSpared(Brokers brokers, List<DefaultRetention> defaults) implements
         }
         Finding loss = each.unacceptedLoss(states, reader).orElse(null);
         if (loss != null) {
-          return new Verdict.Never(loss.seen() + ": " + loss.why() + ". " + loss.action());
+          return new Verdict.Never(loss.issue());
         }
       }
       return new Verdict.Pass(

@@ -15,7 +15,7 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.machine.KubernetesLeftovers;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,10 +60,10 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
         .contains(EtcdDataSetAside.MEMBER);
   }
 
-  Optional<Refusal> refusal() {
+  Optional<Issue> refusal() {
     if (others.size() < LEAST_OTHERS) {
       return Optional.of(
-          new Refusal(
+          new Issue(
               NodeRecovery.REFUSED,
               others.isEmpty()
                   ? "no other control plane has the data of the Kubernetes cluster"
@@ -75,11 +75,11 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
     return endpointRefusal();
   }
 
-  Optional<Refusal> endpointRefusal() {
+  Optional<Issue> endpointRefusal() {
     return endpoints()
             .anyMatch(name -> name.equals(host.address()) || name.equalsIgnoreCase(host.name()))
         ? Optional.of(
-            new Refusal(
+            new Issue(
                 NodeRecovery.REFUSED,
                 "it is the cluster's endpoint, so no node reaches an API server without it",
                 "Nothing was changed. First move the endpoint to a load balancer or a virtual address: see docs/guides/rebuild-kubernetes.md."))

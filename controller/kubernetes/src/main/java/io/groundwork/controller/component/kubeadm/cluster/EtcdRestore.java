@@ -11,7 +11,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Version;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public record EtcdRestore(
    *
    * @param cluster the name in the backup
    */
-  public Optional<Refusal> refusal(String cluster) {
+  public Optional<Issue> refusal(String cluster) {
     return new EtcdRestoreChecks(this).refusal(cluster);
   }
 

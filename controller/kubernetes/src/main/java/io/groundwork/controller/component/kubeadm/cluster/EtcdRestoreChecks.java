@@ -9,7 +9,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ record EtcdRestoreChecks(EtcdRestore restore) {
    * A lone control plane may have another CA, because an install creates a new cluster on a new
    * system.
    */
-  Optional<Refusal> refusal(String cluster) {
+  Optional<Issue> refusal(String cluster) {
     PlanContext hosts = restore.hosts();
     List<String> foreign =
         KubeNode.all(hosts).stream().filter(restore::isForeign).map(KubeNode::name).toList();
@@ -69,7 +69,7 @@ record EtcdRestoreChecks(EtcdRestore restore) {
    * The snapshot has the versions of kube-proxy and CoreDNS, and objects in the forms of its
    * release.
    */
-  private Optional<Refusal> otherVersion() {
+  private Optional<Issue> otherVersion() {
     List<String> versions = savedVersions();
     for (KubeNode node : restore.controlPlanes()) {
       boolean isRebuilt = restore.rebuilt().contains(node);
@@ -158,8 +158,8 @@ record EtcdRestoreChecks(EtcdRestore restore) {
     return new EncryptionConfiguration(files.text(path));
   }
 
-  static Optional<Refusal> refuse(String why, String next) {
-    return Optional.of(new Refusal(EtcdRestore.REFUSED, why, "Nothing was changed. " + next));
+  static Optional<Issue> refuse(String why, String next) {
+    return Optional.of(new Issue(EtcdRestore.REFUSED, why, "Nothing was changed. " + next));
   }
 
   private static String version(NodeFiles files) {

@@ -14,7 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public record NodeExit(PlanContext all, PlanContext rest, Host host) {
 
   public MemberExit from(KubernetesCluster cluster) {
     boolean isGone = !all.facts().containsKey(host.name());
-    Refusal refusal = refusal(cluster, isGone);
+    Issue refusal = refusal(cluster, isGone);
     boolean leavesEtcd = refusal == null && KubeNode.settings(host).controlPlane();
     Step removed = new NodeRemoved(cluster.controlPlane().name(), host, isGone);
     return new MemberExit(
@@ -72,7 +72,7 @@ public record NodeExit(PlanContext all, PlanContext rest, Host host) {
     return work;
   }
 
-  private @Nullable Refusal refusal(KubernetesCluster cluster, boolean isGone) {
+  private @Nullable Issue refusal(KubernetesCluster cluster, boolean isGone) {
     if (KubeNode.settings(host).controlPlane()) {
       ControlPlaneReplacement replacement = ControlPlaneReplacement.of(rest, host);
       // A member that is gone still counts until etcd has agreed to its removal.
@@ -86,7 +86,7 @@ public record NodeExit(PlanContext all, PlanContext rest, Host host) {
       if (!isGone && ClusterPreflight.isForeign(rest, cluster, KubeNode.of(all, host))) {
         return MemberExit.refuse(host, "it is in another cluster", "Delete it from the inventory.");
       }
-      Refusal endpoint = replacement.endpointRefusal().orElse(null);
+      Issue endpoint = replacement.endpointRefusal().orElse(null);
       if (endpoint != null) {
         return MemberExit.refuse(host, endpoint.why(), endpoint.next());
       }

@@ -12,7 +12,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
   }
 
   @Override
-  public Optional<Refusal> refusal() {
+  public Optional<Issue> refusal() {
     if (!hasCluster()) {
       return Optional.empty();
     }
@@ -44,7 +44,7 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
   }
 
   /** A control plane joins with the cluster's arguments, but with the inventory's files. */
-  private Optional<Refusal> pendingSettings() {
+  private Optional<Issue> pendingSettings() {
     String next =
         "Nothing was changed. Bring it back with the settings in force, then edit them. After a restore of etcd, run install first.";
     return cluster().members(rest).stream()
@@ -52,17 +52,17 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
         .flatMap(node -> new NodeSettings(rest.inventory(), cluster(), node).notInForce().stream())
         .filter(due -> StaticPodManifest.SERVERS.contains(due.program()))
         .findFirst()
-        .map(due -> new Refusal(REFUSED, "the inventory changes the " + due.id(), next));
+        .map(due -> new Issue(REFUSED, "the inventory changes the " + due.id(), next));
   }
 
   /** A kubelet must not be newer than an API server. */
-  private Optional<Refusal> pendingUpgrade() {
+  private Optional<Issue> pendingUpgrade() {
     return new ClusterUpgrade(rest, cluster())
         .pendingServerVersion()
         .filter(KubeNode.settings(host).version()::equals)
         .map(
             version ->
-                new Refusal(
+                new Issue(
                     REFUSED,
                     "with " + version + ", the node would be newer than a control plane",
                     "Nothing was changed. Set its kubeadm.version to the former version, bring it back, and then continue the upgrade."));

@@ -6,7 +6,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.installed.InstalledHost;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ public record OmittedControlPlanes(EtcdRestore restore) {
   private static final int CONNECT_MILLIS = 1500;
 
   /** Refuses unless all are named as gone, and none of their etcd members answers. */
-  public Optional<Refusal> refusal(Set<String> gone, NodeQueries nodeQueries) {
+  public Optional<Issue> refusal(Set<String> gone, NodeQueries nodeQueries) {
     Map<String, String> omitted = addressesByName();
     if (!gone.containsAll(omitted.keySet())) {
       String names = String.join(",", omitted.keySet());

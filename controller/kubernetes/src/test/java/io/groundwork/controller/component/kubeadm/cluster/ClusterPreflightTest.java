@@ -8,7 +8,7 @@ import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class ClusterPreflightTest {
         .file("/etc/kubernetes/pki/ca.crt", authority);
   }
 
-  private Refusal revertBlockedBy(String host, boolean deletesData) {
+  private Issue revertBlockedBy(String host, boolean deletesData) {
     return new KubeadmComponent()
         .revertBlockedBy(cluster.planContext(), cluster.host(host), deletesData);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class NodeExitTest {
   private final PlanContextBuilder cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");
 
-  private Refusal refusal(boolean isGone) {
+  private Issue refusal(boolean isGone) {
     Host worker = cluster.inventory().hosts().get("node2");
     PlanContext rest = cluster.planContextWithout("node2");
     return new NodeExit(isGone ? rest : cluster.planContext(), rest, worker)
@@ -25,14 +25,14 @@ class NodeExitTest {
   @Test
   void aNodeWithTheDataOfPodsStays() {
     assertThat(refusal(false))
-        .extracting(Refusal::why)
+        .extracting(Issue::why)
         .isEqualTo("pods of kubernetes-kafka may have their data on it");
     assertThat(refusal(true)).isNull();
     cluster.set("/hosts/node2/roles", "[kubeadm]");
     assertThat(refusal(false)).isNull();
   }
 
-  private static Refusal refusalOfCp2(PlanContextBuilder members, boolean isGone) {
+  private static Issue refusalOfCp2(PlanContextBuilder members, boolean isGone) {
     PlanContext all = members.planContext();
     Host host = members.host("cp2");
     PlanContext rest = members.remove("/hosts/cp2").planContext();

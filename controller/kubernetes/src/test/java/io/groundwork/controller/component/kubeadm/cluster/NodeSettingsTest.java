@@ -18,7 +18,7 @@ import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Refusal;
+import io.groundwork.controller.report.Issue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class NodeSettingsTest {
   private String refusalOfRebuild() {
     return new NodeRecovery(cluster.host("cp3"), cluster.planContextWithout("cp3"))
         .refusal()
-        .map(Refusal::why)
+        .map(Issue::why)
         .orElse("");
   }
 
