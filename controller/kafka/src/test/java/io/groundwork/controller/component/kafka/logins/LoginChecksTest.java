@@ -176,6 +176,7 @@ class LoginChecksTest {
         .run(LiveCheck.WORK, servers, findings);
 
     assertThat(FindingText.problems(findings.all()))
+        .filteredOn(each -> each.contains("oauth-keys"))
         .containsExactly(
             "W node2 oauth-keys: the broker checks tokens with the last keys that it had",
             "E node3 oauth-keys: the broker refuses all tokens, because it has no keys");

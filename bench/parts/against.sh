@@ -1,0 +1,72 @@
+# shellcheck shell=bash
+# A commit against the checkout: first installation, second run and status. The two take turns, so that the machine's changing speed hits both.
+# COMMIT names the commit; by default, it is release 1.3.0.
+# shellcheck disable=SC2154
+
+against() {
+  local commit other round side sides step
+  local -A programs times processor
+  commit=$(git -C "$root" rev-parse --verify --quiet --short "${COMMIT:-b4f2f4fe}^{commit}") || refuse "COMMIT is no commit of this clone"
+  other=$root/controller/target/bench/$commit
+  if [ ! -e "$other/controller/target/dist/built" ]; then
+    mkdir -p "$other"
+    git -C "$root" archive "$commit" | tar -x -C "$other"
+  fi
+  programs=([commit]=$other/groundwork [checkout]=$root/groundwork)
+  # Builds each side, and fills its caches: the agent's runtime, the probe, and the digests of the tarballs.
+  for side in commit checkout; do
+    bare
+    timed "${programs[$side]}" install -i "$inventory"
+  done
+
+  for ((round = 0; round < runs; round++)); do
+    sides=(commit checkout)
+    ((round % 2 == 0)) || sides=(checkout commit)
+    for side in "${sides[@]}"; do
+      bare
+      sample "$side" first install
+      # Kafka's own compilers are busy after its start.
+      timed "${programs[$side]}" verify -i "$inventory"
+      for _ in 1 2 3; do
+        sample "$side" second install --output json
+        grep -q '"event":"summary".*"changed":0,' "$log" || refuse "the second run of the $side has changed something"
+        sample "$side" status status
+      done
+    done
+  done
+
+  table "$("${programs[commit]}" --version | head -n 1) ($commit) against $(git -C "$root" describe --always --dirty), Kafka $kafka_version" \
+    "Time of $commit" 'Time of the checkout' 'Ratio (target: at most 1)' "Processor time of $commit" 'Processor time of the checkout' Ratio
+  for step in 'first:first installation' 'second:second run' "status:\`status\`"; do
+    side_by_side "${step%%:*}" "${step#*:}"
+  done
+}
+
+# sample SIDE STEP COMMAND…: adds a run to times and processor. The processor time is the whole machine's, so the agents count, too.
+sample() {
+  local before
+  before=$(busy_millis)
+  timed "${programs[$1]}" "${@:3}" -i "$inventory"
+  times[$1 $2]+=" $millis" processor[$1 $2]+=" $(($(busy_millis) - before))"
+  echo "bench: $1, $2: $millis ms" >&2
+}
+
+busy_millis() { awk -v hertz="$(getconf CLK_TCK)" '/^cpu / { printf "%.0f", ($2 + $3 + $4 + $7 + $8) * 1000 / hertz }' /proc/stat; }
+
+# side_by_side STEP TITLE: a row with the medians, their spread and their ratios.
+# shellcheck disable=SC2086
+side_by_side() {
+  local cells=() theirs ours pair
+  for pair in "${times[commit $1]}:${times[checkout $1]}" "${processor[commit $1]}:${processor[checkout $1]}"; do
+    theirs=${pair%:*} ours=${pair#*:}
+    cells+=("$(with_spread $theirs)" "$(with_spread $ours)" "$(fraction "$(median $ours)" "$(median $theirs)")")
+  done
+  row "$2" "${cells[@]}"
+}
+
+# with_spread MILLISECONDS…: the median, with the least and the most.
+with_spread() {
+  local sorted
+  mapfile -t sorted < <(printf '%s\n' "$@" | sort -n)
+  echo "$(seconds "$(median "$@")") ($(seconds "${sorted[0]}") to $(seconds "${sorted[-1]}"))"
+}
