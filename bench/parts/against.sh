@@ -6,7 +6,11 @@
 against() {
   local commit other round side sides step
   local -A programs times processor
-  commit=$(git -C "$root" rev-parse --verify --quiet --short "${COMMIT:-b4f2f4fe}^{commit}") || refuse "COMMIT is no commit of this clone"
+  if ! commit=$(git -C "$root" rev-parse --verify --quiet --short "${COMMIT:-b4f2f4fe}^{commit}"); then
+    [ -z "${COMMIT:-}" ] || refuse "COMMIT=$COMMIT is no commit of this clone"
+    echo "The part 'against' is left out: this is no clone with the history of release 1.3.0."
+    return
+  fi
   other=$root/controller/target/bench/$commit
   if [ ! -e "$other/controller/target/dist/built" ]; then
     mkdir -p "$other"

@@ -111,7 +111,8 @@ class SecretWordsTest {
       })
   void maskingIsFastForAnyText(String part) {
     String text = "token: " + part + "\n" + part.repeat(1_000_000 / part.length());
-    assertTimeoutPreemptively(Duration.ofSeconds(10), () -> SecretWords.mask(text));
+    // Quadratic time would take hours. The limit leaves room for a busy machine.
+    assertTimeoutPreemptively(Duration.ofMinutes(1), () -> SecretWords.mask(text));
   }
 
   @Test

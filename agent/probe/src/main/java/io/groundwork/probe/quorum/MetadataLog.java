@@ -73,15 +73,14 @@ public record MetadataLog(File folder) {
   }
 
   /**
-   * Visits the complete batches of a file, and returns its size. The first invalid batch causes a
-   * CorruptRecordException.
+   * Visits the complete batches of a file, and returns its size. A batch without a valid length
+   * causes a CorruptRecordException. Checksums are left to the visitor.
    */
   static long read(File file, Consumer<RecordBatch> visitor) throws IOException {
     try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ)) {
       long size = channel.size();
       ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, size);
       for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
-        batch.ensureValid();
         visitor.accept(batch);
       }
       return size;
@@ -181,9 +180,10 @@ public record MetadataLog(File folder) {
     }
   }
 
-  /** A running process deletes old files, so only an error of Kafka's classes is permanent. */
+  /** A running process deletes old files, so only a version that is too new is permanent. */
   static UnansweredException unreadable(File file, Exception cause) {
     return new UnansweredException(
-        file + " cannot be read: " + ClientErrors.describe(cause), cause instanceof KafkaException);
+        file + " cannot be read: " + ClientErrors.describe(cause),
+        cause instanceof UnsupportedVersionException);
   }
 }

@@ -43,6 +43,7 @@ public final class MetadataLogCopy {
   private final Set<Integer> electors = new TreeSet<>();
   private LogEnd end = LogEnd.NONE;
   private boolean hasFooter;
+  private boolean hasInvalidBatch;
 
   private MetadataLogCopy(String directory, Set<MetadataRecordType> wanted) {
     this.log = MetadataLog.in(directory);
@@ -66,7 +67,8 @@ public final class MetadataLogCopy {
     MetadataLogCopy copy = new MetadataLogCopy(directory, PartitionRecords.TYPES);
     List<File> segments = copy.log.segments();
     MetadataCopy unusedAnswer = copy.answer();
-    if (!segments.isEmpty() && !copy.files.containsKey(segments.get(0).getPath())) {
+    if (copy.hasInvalidBatch
+        || (!segments.isEmpty() && !copy.files.containsKey(segments.get(0).getPath()))) {
       throw new UnansweredException(copy.log.folder() + " cannot be read up to its end", false);
     }
     return copy.records.partitionEpochs();
@@ -136,10 +138,15 @@ public final class MetadataLogCopy {
   /** Visits the valid batches at the start of a file, and returns whether nothing else follows. */
   private boolean readBatches(File file, Consumer<RecordBatch> visitor) throws IOException {
     AtomicLong valid = new AtomicLong();
+    Consumer<RecordBatch> checksum = RecordBatch::ensureValid;
     long size;
     try {
-      size = MetadataLog.read(file, visitor.andThen(batch -> valid.addAndGet(batch.sizeInBytes())));
+      size =
+          MetadataLog.read(
+              file,
+              checksum.andThen(visitor).andThen(batch -> valid.addAndGet(batch.sizeInBytes())));
     } catch (CorruptRecordException e) {
+      hasInvalidBatch = true;
       size = -1;
     }
     files.put(file.getPath(), valid.get());

@@ -142,6 +142,19 @@ class MetadataLogCopyTest {
   }
 
   @Test
+  void aWrongChecksumHidesThePartitionEpochsButNotTheVoters() throws Exception {
+    Path segment = write(FIRST, batch(0, 1, TOPIC), voters(1, new Uuid(1, 1)));
+    byte[] bytes = Files.readAllBytes(segment);
+    bytes[70] ^= 1;
+    Files.write(segment, bytes);
+
+    assertThatThrownBy(() -> MetadataLogCopy.partitionEpochs(directory.toString()))
+        .hasMessageEndingWith("cannot be read up to its end");
+    assertThat(MetadataLog.in(directory.toString()).voters().addresses()).isEmpty();
+    assertThat(MetadataLog.in(directory.toString()).migration().lastChange()).isZero();
+  }
+
+  @Test
   void aCopyWithoutItsBeginningOrWithACutSnapshotIsUnusable() throws Exception {
     assertThat(read().problem()).endsWith("is gone");
     write("00000000000000000049.log", batch(49, 4, change()));

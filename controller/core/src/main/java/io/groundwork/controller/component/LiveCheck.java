@@ -10,6 +10,7 @@ import java.util.function.BiPredicate;
 
 /**
  * One check that asks installed or running services, and the moment at which the engine runs it.
+ * Checks of one moment may run at the same time, each with findings of its own.
  *
  * @param <S> what the check gets to know at that moment
  */

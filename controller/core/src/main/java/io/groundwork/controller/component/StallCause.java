@@ -1,7 +1,6 @@
 package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Advice;
-import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +20,10 @@ public record StallCause(Effect effect, Reason reason, @Nullable Advice advice) 
     UNCERTAIN
   }
 
-  /**
-   * Creates a cause.
-   *
-   * @param name of the known cause; empty if it has none
-   * @param line of the log that shows it; may be empty
-   */
-  public static StallCause of(Effect effect, String host, String name, Issue issue, String line) {
-    String explanation = issue.what() + (issue.why().isEmpty() ? "" : "; " + issue.why());
+  /** Creates a cause with a next step that can be followed. */
+  public static StallCause of(
+      Effect effect, String host, String name, String explanation, Advice advice, String line) {
     return new StallCause(
-        effect, new Reason(host, "", name, explanation, issue.next(), line), issue.advice());
+        effect, new Reason(host, "", name, explanation, advice.text(), line), advice);
   }
 }

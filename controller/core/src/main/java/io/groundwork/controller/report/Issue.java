@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is wrong, why, and what to do next. Code hands a problem on in this form. It reaches the
- * user as a finding, a failure or the reason of a stall, which have their own released JSON.
+ * user as a finding, a failure or a closed gate, each of which has its released JSON.
  *
  * @param advice the next step as a value; null if it is only a text
  */

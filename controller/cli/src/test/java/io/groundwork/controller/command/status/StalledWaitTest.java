@@ -22,7 +22,6 @@ import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Issue;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -113,11 +112,7 @@ class StalledWaitTest {
     causes =
         List.of(
             StallCause.of(
-                effect,
-                "node2",
-                "own",
-                new Issue("its own cause", "", Advice.of(AdviceStep.again())),
-                ""));
+                effect, "node2", "own", "its own cause", Advice.of(AdviceStep.again()), ""));
   }
 
   private List<String> warnings() {

@@ -265,7 +265,9 @@ final class BaselinePhases {
     }
 
     static List<FactRequest<?>> requests() {
-      List<FactRequest<?>> all = FactRequest.PathState.of(List.of(CONF_D));
+      List<FactRequest<?>> all =
+          FactRequest.PathState.of(
+              List.of(CONF_D, dropIn("chrony.service"), dropIn("chronyd.service")));
       all.add(TIMESYNCD);
       all.addAll(FORMER);
       for (String path : List.of(DEBIAN, RED_HAT)) {
@@ -274,14 +276,19 @@ final class BaselinePhases {
       return all;
     }
 
+    /** Returns the path of the drop-in, which shows that the host has had time_servers. */
+    private static String dropIn(String unit) {
+      return "/etc/systemd/system/" + unit + ".d/10-groundwork.conf";
+    }
+
     List<Resource> resources() {
       List<Resource> all = new ArrayList<>();
-      if (directives.isEmpty() && !File.hasMark(present()) && original().isEmpty()) {
+      String dropIn = dropIn(unit);
+      if (directives.isEmpty() && !File.hasMark(present()) && !facts.exists(dropIn)) {
         all.add(new Service(unit, List.of(), "", ""));
         return all;
       }
       String dropIns = "/etc/systemd/system/" + unit + ".d";
-      String dropIn = dropIns + "/10-groundwork.conf";
       String record = RecordStore.started(unit);
       List<String> inputs = List.of(dropIn, conf);
       if (!directives.isEmpty()) {

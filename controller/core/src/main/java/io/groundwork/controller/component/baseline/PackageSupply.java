@@ -79,7 +79,9 @@ public record PackageSupply(
   private void warnOfRemovals(PackageOffer offer, Set<String> wanted) {
     List<String> removed =
         offer.removed().stream()
-            .filter(name -> !name.matches(Packages.Reverted.TIME_SERVICES))
+            .filter(
+                name ->
+                    !(wanted.contains("chrony") && name.matches(Packages.Reverted.TIME_SERVICES)))
             .toList();
     if (!removed.isEmpty()) {
       new HostCheck(findings, host.name(), "packages-removed")

@@ -101,6 +101,11 @@ final class NfsGates {
                 new NodeQuery.Connect(route.serverAddress(), port.first(), CONNECT_MILLIS));
         if (!result.isAnswered()) {
           Verdict closed = Verdict.closed(result);
+          if (!route.isMain()) {
+            return new Verdict.NotYet(
+                "%1$s; if %2$s is no client in this second network, set hosts.%2$s.accept: [%3$s]"
+                    .formatted(closed.why(), route.client().name(), NfsHosts.MOUNT));
+          }
           return port.first() == NfsVersions.LOCKD
               ? new Verdict.NotYet(
                   closed.why()

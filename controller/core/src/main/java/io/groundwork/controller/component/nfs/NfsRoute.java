@@ -42,8 +42,11 @@ record NfsRoute(Host client, String clientAddress, Host server, String serverAdd
   /** Returns the first route on which an export admits a client. */
   static Optional<NfsRoute> to(
       PlanContext planContext, Host client, Host server, ExportSetting export) {
+    boolean usesOtherNetworks =
+        NfsKernelSupport.canMount(planContext.facts(client))
+            && !client.accept().contains(NfsHosts.MOUNT);
     return all(planContext, client, server).stream()
-        .filter(route -> route.isMain() || NfsKernelSupport.canMount(planContext.facts(client)))
+        .filter(route -> route.isMain() || usesOtherNetworks)
         .filter(route -> !NfsHosts.options(export, route.clientAddress, route.names()).isEmpty())
         .findFirst();
   }
@@ -63,7 +66,7 @@ record NfsRoute(Host client, String clientAddress, Host server, String serverAdd
     return pattern.rank(clientAddress, names()) > 0;
   }
 
-  private boolean isMain() {
+  boolean isMain() {
     return clientAddress.equals(client.address());
   }
 

@@ -217,12 +217,16 @@ final class StallDiagnosis {
           MemberConnections.ofCluster(context, component).stream()
               .map(
                   found ->
-                      StallCause.of(
+                      new StallCause(
                           Effect.DELAYS,
-                          Objects.requireNonNull(found.host()),
-                          found.check(),
-                          found.issue(),
-                          ""))
+                          new Reason(
+                              Objects.requireNonNull(found.host()),
+                              "",
+                              found.check(),
+                              found.seen() + "; " + found.why(),
+                              found.action(),
+                              ""),
+                          found.advice()))
               .toList();
       last = new TestedMembers(nanos(), causes);
       tested.put(component, last);

@@ -160,11 +160,12 @@ public final class NextCommand {
    * Advises on a quorum whose majority has new systems, so that each rebuild would wait for the
    * others.
    *
-   * @param unaccepted the reinstalled hosts whose new host keys only rebuild can accept
+   * @param reinstalled without the host that is being rebuilt
+   * @param unaccepted those of them whose new host keys only rebuild can accept
    * @param isAdopted whether install would look for a running member to take over, and find none
    */
   public static Issue reinstalledMajority(
-      String component, List<String> others, List<String> unaccepted, boolean isAdopted) {
+      String component, List<String> reinstalled, List<String> unaccepted, boolean isAdopted) {
     String starter = isAdopted ? "recover" : "install";
     AdviceStep recover = AdviceStep.run("recover");
     AdviceStep next =
@@ -174,7 +175,7 @@ public final class NextCommand {
     return new Issue(
         "not rebuilt",
         "%s has no majority without this host and %s; once rebuild has accepted all new host keys, %s starts them on the data that survived"
-            .formatted(component, String.join(", ", others), starter),
+            .formatted(component, String.join(", ", reinstalled), starter),
         next.equals(recover) ? Advice.of(next) : Advice.of(next).or(Premise.DATA_LOST, recover));
   }
 

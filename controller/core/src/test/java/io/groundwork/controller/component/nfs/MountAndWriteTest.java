@@ -134,6 +134,19 @@ class MountAndWriteTest {
         .contains("packages nfs-common");
   }
 
+  @Test
+  void aHostThatAcceptsNfsMountIsNoClientInASecondNetwork() {
+    cluster.facts("server").addresses("10.77.0.1", "172.20.0.1");
+    cluster.facts("client").addresses("10.77.0.2", "172.20.0.2");
+    cluster.set("/hosts/client/accept", "[nfs-mount]");
+    exportTo("172.20.0.0/24: [rw]");
+
+    assertThat(cluster.resources("nfs", "client")).isEmpty();
+    assertThat(new NfsGates(cluster.planContext()).all())
+        .isNotEmpty()
+        .noneMatch(gate -> gate.name().contains("client"));
+  }
+
   @ParameterizedTest
   @CsvSource({"10.99.0.0/24, /srv/a", "backup, /srv/a", "10.77.0.0/24, /a", "client, /a"})
   void aRootCountsOnlyForTheClientsThatItAdmits(String admitted, String path) {

@@ -90,7 +90,8 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       all.add(LiveCheck.EDITS.check(withBrokers(this::checkEdits)));
       all.add(LiveCheck.MEMBERS.check(withBrokers(this::checkMembers)));
       all.add(LiveCheck.WORK.check(withBrokers(this::checkDirectories)));
-      all.add(LiveCheck.WORK.check(this::checkLogins));
+      all.add(LiveCheck.WORK.check((queries, findings) -> checkLogins(findings)));
+      all.add(LiveCheck.WORK.check(withBrokers(this::checkBlocks)));
       all.add(LiveCheck.HOST_HEALTH.check(this::checkReplicas));
     }
     return all;
@@ -190,14 +191,14 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     new AwayBrokers(planContext, brokers).reportOffline(nodeQueries, findings);
   }
 
-  private void checkLogins(NodeQueries nodeQueries, Findings findings) {
+  private void checkLogins(Findings findings) {
     planContext
         .hostsWith(Broker.NAME)
         .forEach(host -> StartedLogins.of(planContext, host).checkKeys(findings));
-    ownBrokers()
-        .ifPresent(
-            brokers ->
-                new ClusterBlocks(planContext.inventory(), brokers).check(nodeQueries, findings));
+  }
+
+  private void checkBlocks(Brokers brokers, NodeQueries nodeQueries, Findings findings) {
+    new ClusterBlocks(planContext.inventory(), brokers).check(nodeQueries, findings);
   }
 
   private void checkReplicas(LiveCheck.OnHost on, Findings findings) {

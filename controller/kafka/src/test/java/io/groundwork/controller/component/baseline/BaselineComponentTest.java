@@ -446,6 +446,17 @@ class BaselineComponentTest {
   }
 
   @Test
+  void aPlaybooksOwnChronyFileRestartsNothing() {
+    set("time: chrony");
+    cluster
+        .facts("node1")
+        .file(new PrivateFile("/etc/chrony.conf"), "pool playbook\n")
+        .file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool own\n");
+
+    assertThat(resources("node1")).noneMatch(each -> each.contains("/etc/chrony.conf"));
+  }
+
+  @Test
   void withoutTimeServersChronyRestartsWithItsOriginalFile() {
     set("time: chrony");
     cluster
@@ -454,7 +465,10 @@ class BaselineComponentTest {
         .file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool own\n");
     assertThat(chronyConf()).isEqualTo("pool own\n");
 
-    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), "pool edited\n");
+    cluster
+        .facts("node1")
+        .file(new PrivateFile("/etc/chrony.conf"), "pool edited\n")
+        .file("/etc/systemd/system/chronyd.service.d/10-groundwork.conf", "");
     assertThat(resources("node1"))
         .doesNotContain("Time: file /etc/chrony.conf")
         .anyMatch(each -> each.matches(".*chronyd.service, inputs=.*/etc/chrony.conf.*"));

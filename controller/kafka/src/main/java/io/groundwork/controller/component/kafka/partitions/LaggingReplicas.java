@@ -19,7 +19,7 @@ import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep;
-import io.groundwork.controller.report.Issue;
+import io.groundwork.controller.report.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -142,12 +142,10 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
             + host
             + "; partitions that lack a replica may reject messages meanwhile.";
     return Optional.of(
-        StallCause.of(
+        new StallCause(
             Effect.DELAYS,
-            host,
-            "isr-change-stuck",
-            new Issue(seen, "", next),
-            recent.get(0).message()));
+            new Reason(host, "", "isr-change-stuck", seen, next, recent.get(0).message()),
+            null));
   }
 
   private List<Entry> log(String host) {
@@ -203,10 +201,8 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
                     Effect.BLOCKS,
                     follower.name(),
                     FileDamage.CHECK,
-                    new Issue(
-                        "has given up " + name + ", because " + damage.seen(),
-                        "",
-                        Advice.of(replacement(follower, name), AdviceStep.again())),
+                    "has given up " + name + ", because " + damage.seen(),
+                    Advice.of(replacement(follower, name), AdviceStep.again()),
                     entry.message()));
   }
 
@@ -224,12 +220,10 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
                 + lag.leader().name()
                 + ", and test the network between them with 'groundwork check'.";
     String seen = lag.text() + ", and fails with " + last.exception();
-    return StallCause.of(
+    return new StallCause(
         Effect.UNCERTAIN,
-        lag.follower().name(),
-        "fetch-failed",
-        new Issue(seen, "", next),
-        last.message());
+        new Reason(lag.follower().name(), "", "fetch-failed", seen, next, last.message()),
+        null);
   }
 
   private static boolean isCorrupt(Entry entry) {
@@ -256,30 +250,28 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
         Effect.BLOCKS,
         lag.follower().name(),
         "leader-copy-damaged",
-        new Issue(
-            hasOther
-                ? seen
-                : seen
-                    + ". No other copy is in sync; kafka-delete-records.sh can give up only the messages up to the damage",
-            "",
-            hasOther
-                ? Advice.of(
-                    replacement(lag.leader(), lag.partition().toString()), AdviceStep.again())
-                : Advice.when(
-                    Premise.TOPIC_UNNEEDED,
-                    AdviceStep.run("remove", "--topic", lag.partition().topic()))),
+        hasOther
+            ? seen
+            : seen
+                + ". No other copy is in sync; kafka-delete-records.sh can give up only the messages up to the damage",
+        hasOther
+            ? Advice.of(replacement(lag.leader(), lag.partition().toString()), AdviceStep.again())
+            : Advice.when(
+                Premise.TOPIC_UNNEEDED,
+                AdviceStep.run("remove", "--topic", lag.partition().topic())),
         entry.message());
   }
 
   private static StallCause unexplained(Lag lag) {
-    return StallCause.of(
+    return new StallCause(
         Effect.UNCERTAIN,
-        lag.follower().name(),
-        "replica-behind",
-        new Issue(
-            lag.text() + ", and has logged no error about it",
+        new Reason(
+            lag.follower().name(),
             "",
-            "It may only need time. If it stays behind, compare the load of their disks and network with what producers write."),
-        "");
+            "replica-behind",
+            lag.text() + ", and has logged no error about it",
+            "It may only need time. If it stays behind, compare the load of their disks and network with what producers write.",
+            ""),
+        null);
   }
 }

@@ -14,7 +14,6 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.partitions.LaggingReplicas.Lag;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
-import io.groundwork.controller.report.Issue;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,16 +92,14 @@ record ReplicationThrottles(Brokers brokers, NodeQueries nodeQueries) {
         isOwn ? StallCause.Effect.UNCERTAIN : StallCause.Effect.DELAYS,
         lag.follower().name(),
         "throttled",
-        new Issue(
-            "its replication is throttled: %s has %s%s"
-                .formatted(
-                    broker.name(),
-                    rate.name(),
-                    rate.value() == null ? "" : "=" + rate.value() + " bytes/s"),
-            "",
-            Advice.when(
-                Advice.Premise.THROTTLE_UNNEEDED,
-                AdviceStep.HostTask.RUN_AS_ROOT.on(broker.name(), command))),
+        "its replication is throttled: %s has %s%s"
+            .formatted(
+                broker.name(),
+                rate.name(),
+                rate.value() == null ? "" : "=" + rate.value() + " bytes/s"),
+        Advice.when(
+            Advice.Premise.THROTTLE_UNNEEDED,
+            AdviceStep.HostTask.RUN_AS_ROOT.on(broker.name(), command)),
         "");
   }
 }

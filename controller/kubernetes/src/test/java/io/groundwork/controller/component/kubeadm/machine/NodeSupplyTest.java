@@ -92,7 +92,7 @@ class NodeSupplyTest {
         PackageOffer.replacing(Map.of(), List.of("docker-ce", "systemd-timesyncd")));
 
     assertThat(check("kubeadm"))
-        .containsExactly("W w1 packages-removed: apt will remove docker-ce");
+        .containsExactly("W w1 packages-removed: apt will remove docker-ce, systemd-timesyncd");
   }
 
   @Test
