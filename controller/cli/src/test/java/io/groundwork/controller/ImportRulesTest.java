@@ -147,8 +147,8 @@ class ImportRulesTest {
     "Kubernetes(Member|Certificates).STARTED|UpgradeRecord.(PATH|parse), ClusterUpgrade",
     "(CredentialRecord|RetiredKeys).(PATH|REQUEST), SecurityComponent CredentialChange",
     // They write or delete the records, or name their paths in messages.
-    "RecordKind[.][A-Z_]+[.]path, ClusterRecords CopyCleanup CredentialRecord PassedGates RetiredKeys",
-    "(Reboot|Reinstall)Query.RECORD|FormerMember.RECORDS, CopyCleanup MachineGate RebootHost RebootOperation RebootRecord",
+    "RecordKind[.][A-Z_]+[.]path, ClusterRecords CloneCleanup CredentialRecord PassedGates RetiredKeys",
+    "(Reboot|Reinstall)Query.RECORD|FormerMember.RECORDS, CloneCleanup MachineGate RebootHost RebootOperation RebootRecord",
     "RecoveryFiles.DIRECTORY, RecoveryMarks",
     "KafkaAcceptances.path|UsedAcceptances.REQUEST, UsedAcceptances BrokerRequirements",
     // HostData alone reads what the guards of data have recorded.

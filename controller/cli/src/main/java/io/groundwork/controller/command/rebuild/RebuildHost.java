@@ -23,7 +23,7 @@ import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.engine.RecordFiles;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
-import io.groundwork.controller.engine.apply.CopyThrottles;
+import io.groundwork.controller.engine.apply.CatchUpThrottles;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.apply.StageRunner;
 import io.groundwork.controller.engine.facts.Preflight;
@@ -132,7 +132,7 @@ final class RebuildHost {
               .withRegistration(plan, recoveries);
       GateRunner gates = new GateRunner(context, whole.phaseList()).withTimeouts(this::timeout);
       boolean hasCopied =
-          !options.dryRun() && review.resume(() -> new CopyThrottles(context).resume(plan));
+          !options.dryRun() && review.resume(() -> new CatchUpThrottles(context).resume(plan));
       new RunningHost(context, host.name(), whole, gates).verify(hasCopied);
       if (!options.dryRun()) {
         review.confirm(options.consent());
@@ -165,7 +165,7 @@ final class RebuildHost {
     List<String> question = new ArrayList<>();
     if (!isConfirmed) {
       question.addAll(PendingEdits.announce(context, planContext, host.name()));
-      question.addAll(CopyNotice.announce(context, host.name(), away));
+      question.addAll(ReplicationNotice.announce(context, host.name(), away));
     }
     HostKeyRetirement keys =
         HostKeyRetirement.ofRebuilt(new StageControl(context), planContext, host);
@@ -191,7 +191,7 @@ final class RebuildHost {
     review.forgetData(lost.all());
     keys.record();
     if (context.scope().copyRate().isEmpty()) {
-      new CopyThrottles(context).resume(plan);
+      new CatchUpThrottles(context).resume(plan);
     }
     new StageRunner(context, gateRunner.withTimeouts(this::timeout))
         .finish(former.withRegistration(plan, recoveries));

@@ -121,7 +121,7 @@ public final class RebuildOperation implements Operation {
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
-    if (!CopyCleanup.clearIfCopy(context, review, host, facts, options)) {
+    if (!CloneCleanup.clearIfClone(context, review, host, facts, options)) {
       return;
     }
     Facts found = facts.getOrDefault(name, Facts.NONE);

@@ -4,7 +4,7 @@ import io.groundwork.agent.resource.Packages;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.command.reboot.RebootOperation;
 import io.groundwork.controller.command.reboot.RebootPreflight;
-import io.groundwork.controller.command.rebuild.CopyNotice;
+import io.groundwork.controller.command.rebuild.ReplicationNotice;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
@@ -140,7 +140,7 @@ record ReinstallRound(
             .flatMap(each -> each.copiedAgain().values().stream())
             .reduce(0L, Long::sum);
     if (copied > 0) {
-      sentences.add(new CopyNotice("them", copied).sentence(context));
+      sentences.add(new ReplicationNotice("them", copied).sentence(context));
     }
     if (surveys.stream().anyMatch(each -> !each.facts().former().isEmpty())) {
       sentences.add("The adopted cluster can then no longer be handed back.");

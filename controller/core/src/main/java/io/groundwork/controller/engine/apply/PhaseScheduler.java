@@ -41,7 +41,7 @@ public final class PhaseScheduler {
     PlanContext planContext = plan.planContext();
     context.cancellation().onCancel(context.sessionPool()::stopGracefully);
     context.sessionPool().onLoss(context::handleHostLoss);
-    CopyThrottles throttles = new CopyThrottles(context);
+    CatchUpThrottles throttles = new CatchUpThrottles(context);
     List<Phase> phases = throttles.addTo(plan.phaseList().phases());
     Set<String> hosts = planContext.facts().keySet();
     GateDependencies gateSchedule =
@@ -107,7 +107,7 @@ public final class PhaseScheduler {
 
   /** Returns the rolling restarts of the phases, by the index of their phase. */
   private Map<Integer, RollingRestart> rollingRestarts(
-      List<Phase> phases, CopyThrottles throttles) {
+      List<Phase> phases, CatchUpThrottles throttles) {
     Map<Integer, RollingRestart> rollingRestarts = new HashMap<>();
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);

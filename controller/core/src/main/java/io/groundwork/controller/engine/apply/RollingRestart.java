@@ -48,7 +48,7 @@ final class RollingRestart {
   private final RollingRestartPolicy rollingRestartPolicy;
   private final RunContext context;
   private final GateRunner gateRunner;
-  private final CopyThrottles throttles;
+  private final CatchUpThrottles throttles;
   private final Map<String, CompletableFuture<Boolean>> restartNeeded = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> turns = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> ends = new HashMap<>();
@@ -59,7 +59,7 @@ final class RollingRestart {
       RollingRestartPolicy rollingRestartPolicy,
       RunContext context,
       GateRunner gateRunner,
-      CopyThrottles throttles) {
+      CatchUpThrottles throttles) {
     this.throttles = throttles;
     this.phase = phase;
     this.rollingRestartPolicy = rollingRestartPolicy;

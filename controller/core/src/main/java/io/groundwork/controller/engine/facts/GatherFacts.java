@@ -91,7 +91,7 @@ public final class GatherFacts {
    * @param isLeftOut selects the cloned machines that the run goes on without
    * @throws RunAbortedException if another run holds a lock, or the run is cancelled
    */
-  PlanContext gather(Predicate<MachineCopy> isLeftOut) {
+  PlanContext gather(Predicate<ClonedMachine> isLeftOut) {
     HostExecutor executor = context.executor();
     List<CompletableFuture<HostResult>> arrivals = new ArrayList<>();
     for (Host host : runInputs.inventory().hosts().values()) {
@@ -107,8 +107,8 @@ public final class GatherFacts {
         }
       }
       PlanContext all = new PlanContext(runInputs.inventory(), facts, Map.of());
-      for (MachineCopy copy :
-          new MachineCopies(context, all).all().stream().filter(isLeftOut).toList()) {
+      for (ClonedMachine copy :
+          new ClonedMachines(context, all).all().stream().filter(isLeftOut).toList()) {
         facts.remove(copy.host());
         leaveOut(copy.host(), new SessionException.CopyException(copy.host(), copy.failure()));
       }

@@ -92,10 +92,10 @@ public final class Preflight {
 
   /** Does the same with a part of the inventory, which may lack the original of a copy. */
   public PlanContext connectPart(Access access) {
-    return connect(access, copy -> copy.state() != MachineCopy.OriginalState.UNLISTED);
+    return connect(access, copy -> copy.state() != ClonedMachine.OriginalState.UNLISTED);
   }
 
-  private PlanContext connect(Access access, Predicate<MachineCopy> isLeftOut) {
+  private PlanContext connect(Access access, Predicate<ClonedMachine> isLeftOut) {
     PlanContext reached = new GatherFacts(context, access, whole).gather(isLeftOut);
     context.hostOutcomes().markUnreachable(reached.unreachable());
     return reached;

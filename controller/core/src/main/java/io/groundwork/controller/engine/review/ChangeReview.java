@@ -210,7 +210,7 @@ public final class ChangeReview {
   }
 
   /** Lets this work clear a cloned machine. It is no member, so no check of a cluster applies. */
-  public void clearCopy(Runnable work) {
+  public void clearClone(Runnable work) {
     boolean unused =
         context
             .sessionPool()

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-class CopyNoticeTest {
+class ReplicationNoticeTest {
   @Test
   void theCopyIsMeasuredOnceTheCrashedBrokerHasLeftTheIsr() {
     RunScenario scenario = new RunScenario();
@@ -19,7 +19,8 @@ class CopyNoticeTest {
         () -> OptionalLong.of(scenario.journal.lines().contains("gate gone") ? 5_000_000_000L : 0);
     List<String> question = new ArrayList<>();
 
-    scenario.run(context -> question.addAll(CopyNotice.announce(context, "a", List.of(broker))));
+    scenario.run(
+        context -> question.addAll(ReplicationNotice.announce(context, "a", List.of(broker))));
 
     assertThat(question).singleElement().asString().contains("5.0 GB will be copied to a");
   }

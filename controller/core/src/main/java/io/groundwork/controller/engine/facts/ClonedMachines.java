@@ -8,7 +8,7 @@ import io.groundwork.controller.component.shared.installed.InstalledCluster.Memb
 import io.groundwork.controller.component.shared.installed.InstalledHost;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.engine.facts.MachineCopy.OriginalState;
+import io.groundwork.controller.engine.facts.ClonedMachine.OriginalState;
 import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * ids that are not this host's, and that host shows no other record. So a member with a new address
  * is no copy, and neither are hosts that have swapped their names or addresses.
  */
-public record MachineCopies(RunContext context, PlanContext hosts) {
+public record ClonedMachines(RunContext context, PlanContext hosts) {
 
   /** Returns those among the hosts that were reached. */
-  List<MachineCopy> all() {
+  List<ClonedMachine> all() {
     return listed().flatMap(host -> of(host).stream()).toList();
   }
 
-  public Optional<MachineCopy> of(Host host) {
+  public Optional<ClonedMachine> of(Host host) {
     Identity own = identity(host);
     if (own == null || own.isAtRecordedAddress() || !isAtListedAddressOnly(own)) {
       return Optional.empty();
@@ -59,12 +59,12 @@ public record MachineCopies(RunContext context, PlanContext hosts) {
         .or(() -> withoutProof(own));
   }
 
-  private MachineCopy ofAnswering(Identity own, Host original) {
+  private ClonedMachine ofAnswering(Identity own, Host original) {
     boolean hasData = new MissingData(context, hosts).on(original).isEmpty();
     return copy(own, original.name(), hasData ? OriginalState.INTACT : OriginalState.WITHOUT_DATA);
   }
 
-  private Optional<MachineCopy> withoutProof(Identity own) {
+  private Optional<ClonedMachine> withoutProof(Identity own) {
     Map<String, String> expected = expectedIds(own.host);
     if (own.keepsName()
         || !own.machine.belongsTo(hosts.inventory().cluster())
@@ -111,8 +111,8 @@ public record MachineCopies(RunContext context, PlanContext hosts) {
     return ids;
   }
 
-  private MachineCopy copy(Identity own, String original, OriginalState state) {
-    return new MachineCopy(
+  private ClonedMachine copy(Identity own, String original, OriginalState state) {
+    return new ClonedMachine(
         own.host.name(),
         own.machine.facts(),
         InstalledHost.blank(original, own.self.address()).withMarks(own.self.marks()),

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The brokers 0, 1 and 2 were installed on node1, node2 and node3. */
-class MachineCopyTest {
+class ClonedMachineTest {
   private static final String DATA = "/var/lib/kafka";
   private static final String SET_ASIDE = "set aside " + DATA;
   private static final String NO_RECORD = "no file " + ClusterRecord.PATH;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** The data that hosts will copy from their clusters, as the question names them. */
-public record CopyNotice(String hosts, long bytes) {
+public record ReplicationNotice(String hosts, long bytes) {
   /** A smaller copy is over before clients suffer from it. */
   private static final long WORTH_A_QUESTION = 1_000_000_000;
 
@@ -26,7 +26,7 @@ public record CopyNotice(String hosts, long bytes) {
     }
     long bytes =
         members.stream().mapToLong(each -> each.bytesToCopy(context.sessionPool()).orElse(0)).sum();
-    String sentence = new CopyNotice(host, bytes).sentence(context);
+    String sentence = new ReplicationNotice(host, bytes).sentence(context);
     if (bytes > 0) {
       context.note(null, "", sentence);
     }

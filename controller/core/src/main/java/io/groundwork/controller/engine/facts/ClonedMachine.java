@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param original the other host, as this machine has recorded it
  * @param isNew whether the cluster does not have this host yet
  */
-public record MachineCopy(
+public record ClonedMachine(
     String host, Facts facts, InstalledHost original, OriginalState state, boolean isNew) {
 
   /** Unless the original is intact, this machine may have the only copy of its data. */

@@ -27,8 +27,8 @@ import io.groundwork.controller.engine.RecordFiles;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageRunner;
-import io.groundwork.controller.engine.facts.MachineCopies;
-import io.groundwork.controller.engine.facts.MachineCopy;
+import io.groundwork.controller.engine.facts.ClonedMachine;
+import io.groundwork.controller.engine.facts.ClonedMachines;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.plan.PhaseList;
 import io.groundwork.controller.engine.plan.Planner;
@@ -48,23 +48,23 @@ import java.util.stream.Stream;
 /**
  * Turns a cloned machine into one that looks reinstalled: disables the original's members, renames
  * their data directories, and deletes their records. The record of the cluster goes last, so that
- * an interrupted run recognizes the copy again.
+ * an interrupted run recognizes the clone again.
  */
-final class CopyCleanup {
+final class CloneCleanup {
   private static final String MY_ID = "/myid";
   private static final List<String> RECORDS =
       List.of(RebootQuery.RECORD, RecordKind.HOSTS.path(), RecordKind.CLUSTER.path());
 
   private final RunContext context;
-  private final MachineCopy copy;
+  private final ClonedMachine clone;
   private final Facts disks;
 
-  private CopyCleanup(RunContext context, MachineCopy copy) {
+  private CloneCleanup(RunContext context, ClonedMachine clone) {
     this.context = context;
-    this.copy = copy;
+    this.clone = clone;
     Stream<FactRequest<?>> directories =
-        copy.original().ids().keySet().stream()
-            .flatMap(component -> copy.directories(component).stream())
+        clone.original().ids().keySet().stream()
+            .flatMap(component -> clone.directories(component).stream())
             .flatMap(
                 path ->
                     Stream.of(
@@ -74,29 +74,30 @@ final class CopyCleanup {
                         new PathState(path + MY_ID)));
     this.disks =
         context.gather(
-            copy.host(), Stream.concat(directories, RECORDS.stream().map(FileLines::all)).toList());
+            clone.host(),
+            Stream.concat(directories, RECORDS.stream().map(FileLines::all)).toList());
   }
 
   /**
-   * Clears the host if it is a copy.
+   * Clears the host if it is a clone.
    *
    * @param facts of all hosts that were reached; those of this host are brought up to date
    * @return whether the rebuild goes on
    */
-  static boolean clearIfCopy(
+  static boolean clearIfClone(
       RunContext context,
       ChangeReview review,
       Host host,
       Map<String, Facts> facts,
       RebuildOptions options) {
     PlanContext reached = new PlanContext(context.runInputs().inventory(), facts, Map.of());
-    MachineCopy copy = new MachineCopies(context, reached).of(host).orElse(null);
-    if (copy == null) {
+    ClonedMachine clone = new ClonedMachines(context, reached).of(host).orElse(null);
+    if (clone == null) {
       return true;
     }
-    PlanContext own = reached.withFacts(Map.of(host.name(), copy.facts()));
-    new CopyCleanup(context, copy).run(review, own, options);
-    if (!options.dryRun() && !copy.isNew()) {
+    PlanContext own = reached.withFacts(Map.of(host.name(), clone.facts()));
+    new CloneCleanup(context, clone).run(review, own, options);
+    if (!options.dryRun() && !clone.isNew()) {
       facts.putAll(new Preflight(context).refreshFacts(own).facts());
       return true;
     }
@@ -104,7 +105,7 @@ final class CopyCleanup {
     context.note(
         host.name(),
         "",
-        copy.isNew()
+        clone.isNew()
             ? "the host is no member yet; 'groundwork install' adds it afterwards"
             : "rebuild then installs the machine; a dry run cannot plan that before it is cleared");
     return false;
@@ -112,13 +113,13 @@ final class CopyCleanup {
 
   private void run(ChangeReview review, PlanContext own, RebuildOptions options) {
     List<CopiedDataSetAside> moves =
-        copy.original().ids().keySet().stream().flatMap(each -> moves(each).stream()).toList();
+        clone.original().ids().keySet().stream().flatMap(each -> moves(each).stream()).toList();
     List<String> paths = moves.stream().map(CopiedDataSetAside::directory).toList();
-    if (!options.acceptedLosses().containsAll(copy.losses(paths))) {
-      throw context.refuse(copy.failure());
+    if (!options.acceptedLosses().containsAll(clone.losses(paths))) {
+      throw context.refuse(clone.failure());
     }
     requireRenamable(moves);
-    String original = copy.original().name();
+    String original = clone.original().name();
     String text =
         "a copy of %s: rebuild disables the services of %1$s here, and deletes their records"
                 .formatted(original)
@@ -128,15 +129,15 @@ final class CopyCleanup {
                     .formatted(
                         String.join(
                             ", ", moves.stream().map(CopiedDataSetAside::target).toList())));
-    context.note(copy.host(), "", text);
+    context.note(clone.host(), "", text);
     reportOtherData();
     List<Phase> phases = List.of(phase(moves));
     if (options.dryRun()) {
       new Planner(context).plan(new PhaseList(phases), own).report(context, true);
       return;
     }
-    UserConsent.ask(context, options.consent(), copy.host() + " is " + text + ".");
-    review.clearCopy(() -> new StageRunner(context).applyIfDrifted(own, phases));
+    UserConsent.ask(context, options.consent(), clone.host() + " is " + text + ".");
+    review.clearClone(() -> new StageRunner(context).applyIfDrifted(own, phases));
   }
 
   /**
@@ -144,8 +145,8 @@ final class CopyCleanup {
    * id than the original; a directory that never has one goes with the others of its member.
    */
   private List<CopiedDataSetAside> moves(String component) {
-    List<String> all = copy.directories(component);
-    String copied = copy.original().ids().get(component);
+    List<String> all = clone.directories(component);
+    String copied = clone.original().ids().get(component);
     boolean hasOwnDisk =
         all.stream().flatMap(path -> id(path).stream()).anyMatch(id -> !id.equals(copied));
     return all.stream()
@@ -158,7 +159,7 @@ final class CopyCleanup {
         .map(
             path ->
                 new CopiedDataSetAside(
-                    component + ".service", path, path + ".copy-of-" + copy.original().name()))
+                    component + ".service", path, path + ".copy-of-" + clone.original().name()))
         .toList();
   }
 
@@ -183,15 +184,15 @@ final class CopyCleanup {
       if (isShared
           || Objects.requireNonNull(disks.file(path)).isLink()
           || disks.mounts().stream().anyMatch(each -> (each.path() + "/").startsWith(path + "/"))) {
-        steps.add(HostTask.STOP_UNIT.on(copy.host(), move.unit()));
-        steps.add((isShared ? HostTask.REPLACE_DISK : HostTask.MOVE_AWAY).on(copy.host(), path));
+        steps.add(HostTask.STOP_UNIT.on(clone.host(), move.unit()));
+        steps.add((isShared ? HostTask.REPLACE_DISK : HostTask.MOVE_AWAY).on(clone.host(), path));
       }
     }
     if (!steps.isEmpty()) {
       steps.add(AdviceStep.again());
       throw context.refuse(
-          copy.host(),
-          "a copy of " + copy.original().name(),
+          clone.host(),
+          "a copy of " + clone.original().name(),
           "its data cannot be set aside where a directory is a mount point, a link or a share",
           Advice.of(steps.stream().distinct().toArray(AdviceStep[]::new)));
     }
@@ -203,9 +204,9 @@ final class CopyCleanup {
       if (!each.kind().isRestoredByRebuild()) {
         context.report(
             Event.Finding.warning(
-                copy.host(),
+                clone.host(),
                 "rebuild-directory",
-                each.path() + " may have the files of " + copy.original().name(),
+                each.path() + " may have the files of " + clone.original().name(),
                 "rebuild leaves it as it is",
                 "Check its content before clients use it."));
       }
@@ -213,13 +214,13 @@ final class CopyCleanup {
   }
 
   private Stream<DataDirectory> recordedDirectories() {
-    return HostData.of(copy.facts()).entries().stream().map(RecordedDirectory::directory);
+    return HostData.of(clone.facts()).entries().stream().map(RecordedDirectory::directory);
   }
 
   private Phase phase(List<CopiedDataSetAside> moves) {
     List<String> units =
         MemberComponent.NAMES.stream()
-            .filter(copy.original()::has)
+            .filter(clone.original()::has)
             .map(each -> each + ".service")
             .toList();
     List<Resource> work = new ArrayList<>();
@@ -241,8 +242,8 @@ final class CopyCleanup {
         .forEach(path -> work.add(new Directory.Reverted(path, true)));
     work.addAll(RecordFiles.deletions(disks, RECORDS));
     return new Phase(
-        copy.original().ids().keySet().iterator().next(),
+        clone.original().ids().keySet().iterator().next(),
         "Clear the copy",
-        Map.of(copy.host(), work));
+        Map.of(clone.host(), work));
   }
 }

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Applies --throttle to the data that members copy from each other after their start. */
-public final class CopyThrottles {
+public final class CatchUpThrottles {
   private final RunContext context;
   private final Set<String> components = new HashSet<>();
   private boolean isCopying;
 
-  public CopyThrottles(RunContext context) {
+  public CatchUpThrottles(RunContext context) {
     this.context = context;
   }
 
