@@ -61,7 +61,8 @@ final class CheckNames {
       task.parse().forEach(names::index);
     }
     for (String type : List.of("Finding", "Event.Finding")) {
-      List.of(type, type + ".error", type + ".warning").forEach(each -> names.collect(each, 1));
+      List.of(type, type + ".of", type + ".error", type + ".warning")
+          .forEach(each -> names.collect(each, 1));
     }
     names.collect("HostCheck", 2);
     return names.fileByName;

@@ -89,7 +89,8 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
         .map(damage -> new Issue(damage.seen(), why, rebuild))
         .map(
             issue ->
-                (isNeeded ? issue.withNext(keepRunning) : issue).finding(host, CHECK, Level.ERROR));
+                Finding.of(
+                    host, CHECK, Level.ERROR, isNeeded ? issue.withNext(keepRunning) : issue));
   }
 
   private static Finding unchecked(String host, String unit, String why, AdviceStep atOwnRisk) {

@@ -159,10 +159,24 @@ public sealed interface Event
       this(host, check, level, seen, why, action, fixedByInstall, null, StatusKind.ofCheck(check));
     }
 
+    /** Creates a finding that install does not fix. */
+    public static Finding of(@Nullable String host, String check, Level level, Issue issue) {
+      return new Finding(
+          host,
+          check,
+          level,
+          issue.what(),
+          issue.why(),
+          issue.next(),
+          false,
+          issue.advice(),
+          StatusKind.ofCheck(check));
+    }
+
     /** Creates an error whose next step can be followed. */
     public static Finding error(
         @Nullable String host, String check, String seen, String why, Advice advice) {
-      return new Issue(seen, why, advice).finding(host, check, Level.ERROR);
+      return of(host, check, Level.ERROR, new Issue(seen, why, advice));
     }
 
     public Issue issue() {
@@ -171,7 +185,7 @@ public sealed interface Event
 
     /** Returns the finding as a warning with another next step. */
     public Finding asWarning(String next) {
-      return issue().withNext(next).finding(host, check, Level.WARNING);
+      return of(host, check, Level.WARNING, issue().withNext(next));
     }
 
     /** Adds the steps that can be followed to a text that says more than they do. */

@@ -31,10 +31,4 @@ public record Issue(String what, String why, String next, @Nullable Advice advic
   public Event.Failed failure(@Nullable String host) {
     return new Event.Failed(host, what, why, next, ExitCodes.FAILED, advice, FailureKind.OTHER);
   }
-
-  /** Returns the result of a check. The host is null if no single one is concerned. */
-  public Event.Finding finding(@Nullable String host, String check, Event.Level level) {
-    return new Event.Finding(
-        host, check, level, what, why, next, false, advice, StatusKind.ofCheck(check));
-  }
 }

@@ -236,13 +236,13 @@ final class StallDiagnosis {
 
   private void warn(Gate gate, StallCause cause) {
     Reason reason = cause.reason();
-    Finding finding =
+    Issue issue =
         new Issue(
-                gate.component() + " waits for this host",
-                reason.explanation(),
-                reason.nextStep(),
-                cause.advice())
-            .finding(reason.host(), "stalled", Event.Level.WARNING);
+            gate.component() + " waits for this host",
+            reason.explanation(),
+            reason.nextStep(),
+            cause.advice());
+    Finding finding = Finding.of(reason.host(), "stalled", Event.Level.WARNING, issue);
     if (warned.add(finding)) {
       context.report(finding);
     }

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorsInKafka;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Issue;
 import java.io.IOException;
@@ -93,7 +94,7 @@ record PluginsLoad(
     HostAnswer.Plugins scan = scan(nodeQueries).optional().orElse(null);
     if (scan != null && scan.unchecked() == null) {
       refusals(PluginListing.parse(scan), reportedInUse(nodeQueries).orElse(List.of()))
-          .forEach(each -> findings.add(each.finding(null, "connect-plugins", Level.ERROR)));
+          .forEach(each -> findings.add(Finding.of(null, "connect-plugins", Level.ERROR, each)));
     }
   }
 
