@@ -130,7 +130,8 @@ final class KafkaHandlers {
     table.on(KafkaQuery.ElectLeaders.class, (q, time) -> KafkaMoves.elect(q, time));
     table.on(
         KafkaQuery.ReturnLeaders.class,
-        (q, time) -> new PreferredLeaders(admin(q.servers()), time).returnNext(q));
+        (q, time) ->
+            new PreferredLeaders(admin(q.servers()), admins::forgetAll, time).returnNext(q));
     table.on(
         ReplicaQuery.Directories.class,
         (q, time) -> new ReplicaDirectories(admin(q.servers()), time).read(q.broker()));

@@ -33,6 +33,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.DescribeFeaturesResult;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumResult;
 import org.apache.kafka.clients.admin.DescribeTopicsResult;
+import org.apache.kafka.clients.admin.ElectLeadersResult;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -173,11 +174,21 @@ public final class FakeAdmin {
       case "deleteTopics" -> deleteTopics((Collection<?>) arguments[0]);
       case "describeClientQuotas" -> describeQuotas();
       case "listOffsets" -> listOffsets(((Map<?, ?>) arguments[0]).keySet());
+      case "electLeaders" -> electLeaders((Collection<?>) arguments[1]);
       case "describeFeatures" -> create(DescribeFeaturesResult.class, done(featureMetadata()));
       case "incrementalAlterConfigs" -> alter((Map<?, ?>) arguments[0]);
       case "updateFeatures" -> update((Map<?, ?>) arguments[0]);
       default -> throw new UnsupportedOperationException(method);
     };
+  }
+
+  /** As with ZooKeeper, the request succeeds, and each partition has its own error. */
+  private Object electLeaders(Collection<?> partitions) {
+    Optional<Throwable> error =
+        refusals.isEmpty() ? Optional.empty() : Optional.of(refusals.remove(0));
+    Map<Object, Optional<Throwable>> answers = new HashMap<>();
+    partitions.forEach(partition -> answers.put(partition, error));
+    return create(ElectLeadersResult.class, done(answers));
   }
 
   private Object listOffsets(Collection<?> partitions) {

@@ -80,7 +80,8 @@ public final class KafkaMoves {
     }
   }
 
-  private static boolean isNone(Throwable failure) {
+  /** Checks whether the error only says that there is nothing to elect. */
+  static boolean isNone(Throwable failure) {
     return List.of(ElectionNotNeededException.class, UnknownTopicOrPartitionException.class)
         .contains(failure.getClass());
   }

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
+import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.cluster.KafkaMetadataReader;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,6 +20,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.NotControllerException;
 
 /**
  * Gives restarted brokers their partitions back in growing portions. Otherwise Kafka does so for
@@ -26,10 +29,15 @@ import org.apache.kafka.common.TopicPartitionInfo;
  */
 public final class PreferredLeaders {
   private final Admin admin;
+  private final Runnable forgetAdmin;
   private final QueryDeadline deadline;
 
-  public PreferredLeaders(Admin admin, QueryDeadline deadline) {
+  /**
+   * @param forgetAdmin gives the next query a new client
+   */
+  public PreferredLeaders(Admin admin, Runnable forgetAdmin, QueryDeadline deadline) {
     this.admin = admin;
+    this.forgetAdmin = forgetAdmin;
     this.deadline = deadline;
   }
 
@@ -69,12 +77,29 @@ public final class PreferredLeaders {
       portion.addAll(broker.getValue().subList(0, Math.min(size, broker.getValue().size())));
       left += broker.getValue().size();
     }
-    var unused =
-        AdminFutures.get(
-            admin.electLeaders(ElectionType.PREFERRED, portion).partitions(),
-            "returning leaders",
-            deadline);
+    String failure = elect(portion).map(each -> "; " + ClientErrors.describe(each)).orElse("");
     throw new UnansweredException(
-        "partitions that wait for their preferred leader: " + (left - portion.size()), false);
+        "partitions that wait for their preferred leader: "
+            + (failure.isEmpty() ? left - portion.size() : left)
+            + failure,
+        false);
+  }
+
+  /** Returns the error of one of the elections, if any has failed. */
+  private Optional<Throwable> elect(Set<TopicPartition> portion)
+      throws UnansweredException, InterruptedException {
+    var asked = admin.electLeaders(ElectionType.PREFERRED, portion).partitions();
+    List<Throwable> failures =
+        AdminFutures.get(asked, "returning leaders", deadline).values().stream()
+            .flatMap(Optional::stream)
+            .filter(each -> !KafkaMoves.isNone(each))
+            .toList();
+    // With ZooKeeper, a former controller says so for each partition. The client overlooks that,
+    // and
+    // would ask the same broker for five more minutes.
+    if (failures.stream().anyMatch(NotControllerException.class::isInstance)) {
+      forgetAdmin.run();
+    }
+    return failures.stream().findFirst();
   }
 }
