@@ -95,8 +95,7 @@ public final class PreferredLeaders {
             .filter(each -> !KafkaMoves.isNone(each))
             .toList();
     // With ZooKeeper, a former controller says so for each partition. The client overlooks that,
-    // and
-    // would ask the same broker for five more minutes.
+    // and would ask the same broker for five more minutes.
     if (failures.stream().anyMatch(NotControllerException.class::isInstance)) {
       forgetAdmin.run();
     }
