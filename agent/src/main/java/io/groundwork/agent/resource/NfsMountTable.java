@@ -185,7 +185,7 @@ public record NfsMountTable(List<Entry> entries) implements Resource {
     // The exit code does not decide: nofail can hide a failure, and systemd may have been faster.
     if (mountedOn(node, path) == null) {
       throw new IOException(
-          "%s cannot be mounted on %s (%s); check the options, and that the server runs and exports the path to this host"
+          "%s cannot be mounted on %s (%s); check the options, and that the server runs and exports the path to this host; to go on without the mount, take it out of baseline.mounts"
               .formatted(subject, path, result.output().strip()));
     }
   }

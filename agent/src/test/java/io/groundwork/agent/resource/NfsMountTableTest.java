@@ -81,6 +81,15 @@ class NfsMountTableTest {
     assertThat(machine.at("/etc/fstab")).hasContent(OWN + LINE);
   }
 
+  @Test
+  void aRunGoesOnWithoutTheMountOfAServerThatIsDown() {
+    machine.disks.refusal = "No route to host";
+    assertThat(errorOf(table("ro"))).contains("take it out of baseline.mounts");
+
+    assertThat(errorOf(NONE)).isNull();
+    assertThat(machine.at("/etc/fstab")).hasContent(OWN);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "/mnt/team/file, x, would hide its files",
