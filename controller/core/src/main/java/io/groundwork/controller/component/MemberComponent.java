@@ -44,6 +44,11 @@ public interface MemberComponent extends ClusteredComponent {
     return isQuorum() ? inventory.with(schema().name()) : List.of();
   }
 
+  /** Checks whether it has voters, of which a majority should run in the hosts' present state. */
+  default boolean needsMajority(PlanContext planContext) {
+    return !voters(planContext.inventory()).isEmpty();
+  }
+
   /** Checks whether the cluster can serve with only those of its members that pass a test. */
   default boolean servesWith(Inventory inventory, Predicate<Host> runs) {
     List<Host> voters = voters(inventory);

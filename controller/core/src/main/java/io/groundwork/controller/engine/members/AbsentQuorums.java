@@ -6,12 +6,14 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
+import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.DescribedArchives;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,20 +65,24 @@ public record AbsentQuorums(RunContext context, PlanContext hosts) {
     }
   }
 
-  /** Returns nothing for a cluster that is stopped as a whole, or that migrates between two. */
+  /** Returns the one that must start first; nothing for a cluster that is stopped as a whole. */
   public Optional<AbsentQuorum> find() {
+    List<String> order =
+        context.runInputs().playbook().plays().stream().map(Play::component).toList();
+    return context.components(MemberComponent.class).stream()
+        .filter(each -> each.needsMajority(hosts))
+        .sorted(Comparator.comparingInt(each -> order.indexOf(each.schema().name())))
+        .flatMap(each -> find(each).stream())
+        .findFirst();
+  }
+
+  private Optional<AbsentQuorum> find(MemberComponent quorum) {
     Inventory inventory = hosts.inventory();
-    List<MemberComponent> all = context.components(MemberComponent.class);
-    var quorums = all.stream().filter(each -> !each.voters(inventory).isEmpty()).toList();
-    if (quorums.size() != 1) {
-      return Optional.empty();
-    }
-    MemberComponent quorum = quorums.get(0);
     String name = quorum.schema().name();
     List<Host> voters = quorum.voters(inventory);
     long running = running(name).filter(voters::contains).count();
     List<String> cluster =
-        all.stream()
+        context.components(MemberComponent.class).stream()
             .filter(each -> Objects.equals(each.cluster(inventory), quorum.cluster(inventory)))
             .map(each -> each.schema().name())
             .toList();

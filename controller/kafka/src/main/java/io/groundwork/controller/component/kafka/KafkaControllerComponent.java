@@ -25,6 +25,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
+import io.groundwork.controller.component.kafka.cluster.MetadataStage;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.controller.AbsentControllers;
@@ -75,6 +76,17 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   @Override
   public boolean isQuorum() {
     return true;
+  }
+
+  /** While a migration begins or goes back, only its own stages may start the controllers. */
+  @Override
+  public boolean needsMajority(PlanContext planContext) {
+    if (!MemberComponent.super.needsMajority(planContext)) {
+      return false;
+    }
+    MigrationState state = MigrationState.of(planContext);
+    return state.wanted() == MetadataStage.KRAFT
+        || (state.wanted() == MetadataStage.MIGRATING && !state.hasZooKeeperBroker());
   }
 
   @Override
