@@ -354,7 +354,8 @@ final class BaselinePhases {
         }
         return own + KEPT + found;
       }
-      if (!hasServers && !servesOwnClock) {
+      boolean hasOriginal = present().isEmpty() || original().isPresent();
+      if (servesOwnClock ? hasOriginal : !hasServers) {
         // The distribution's servers are in the file of its package, which may not be there yet.
         return own + "include " + conf + FileBackup.ENDING + "\n";
       }

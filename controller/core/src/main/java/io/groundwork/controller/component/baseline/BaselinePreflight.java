@@ -31,7 +31,8 @@ final class BaselinePreflight {
       hugePages(findings, host, facts, settings.transparentHugepage());
       seLinux(findings, host, facts, settings.selinux());
       clock(findings, host, facts, settings.time());
-      if (Baseline.runsChrony(host) && settings.timeServers().isEmpty()) {
+      if (Baseline.runsChrony(host)
+          && new TimeServers(planContext.inventory(), host).keepsOwnServers()) {
         formerServers(new HostCheck(findings, host.name(), "time-source"), facts);
       }
       firewall(planContext, findings, host, facts);
@@ -129,7 +130,7 @@ final class BaselinePreflight {
       check.warning(
           "chrony does not take over the present time service's " + String.join("; ", lines),
           "it replaces that service, and asks the distribution's servers",
-          "List your servers in baseline.time_servers.");
+          "List your servers in baseline.time_servers; for a host that serves the others, in its own block.");
     }
   }
 

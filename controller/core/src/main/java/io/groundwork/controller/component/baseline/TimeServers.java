@@ -44,14 +44,23 @@ record TimeServers(Inventory inventory, Host host) {
         .flatMap(client -> FirewallRules.addresses(planContext, client).stream())
         .sorted()
         .forEach(address -> lines.add("allow " + address));
-    // Beside an outside server, the host's own clock would hide that this server is lost.
-    if (isNamed(host, servers(host))
-        && others.stream().allMatch(each -> hostNamed(each).isPresent())) {
+    if (servesOwnClock()) {
       // Orphans agree on one of them.
       lines.add(others.isEmpty() ? "local stratum 10" : "local stratum 10 orphan");
     }
 
     return lines;
+  }
+
+  /** Checks whether chrony asks the servers of its own configuration file. */
+  boolean keepsOwnServers() {
+    return servers(host).isEmpty() || servesOwnClock();
+  }
+
+  /** Beside an outside server, the host's own clock would hide that this server is lost. */
+  private boolean servesOwnClock() {
+    return isNamed(host, servers(host))
+        && servers(host).stream().allMatch(each -> hostNamed(each).isPresent());
   }
 
   private List<Host> clients() {

@@ -473,4 +473,18 @@ class BaselineComponentTest {
         .doesNotContain("Time: file /etc/chrony.conf")
         .anyMatch(each -> each.matches(".*chronyd.service, inputs=.*/etc/chrony.conf.*"));
   }
+
+  @Test
+  void aTimeServerThatGetsChronyAsksTheDistributionsServersAndItsFormerOnesAreNamed() {
+    cluster.set("/components/baseline", "{time: chrony, time_servers: [node1]}");
+    cluster.facts("node1").file("/etc/systemd/timesyncd.conf", "NTP=ntp.example.net\n");
+    String written = chronyConf();
+    assertThat(written).endsWith("local stratum 10\ninclude /etc/chrony.conf.before-groundwork\n");
+    assertThat(findings()).anyMatch(each -> each.endsWith("NTP=ntp.example.net"));
+
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), written);
+    assertThat(chronyConf()).as("chrony does not start without the file").doesNotContain("include");
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool a\n");
+    assertThat(chronyConf()).isEqualTo(written);
+  }
 }
