@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param options null to leave those of the line as they are
  */
 record DiskMount(String path, @Nullable String options) {
+  /** ext4 refuses a remount that changes this option. */
+  private static final String DATA_MODE = ",data=(journal|ordered|writeback)(?=,|$)";
+
   Drift.Collector compareOptions(NodeView node, Drift.Collector drift) throws IOException {
     return options == null
         ? drift
@@ -25,9 +28,13 @@ record DiskMount(String path, @Nullable String options) {
   void apply(Node node, Drift drift, String source, String fstab) throws IOException {
     String before = DataDisk.fstab(node);
     DataDisk.makeMountPoint(node, path);
-    if (drift.has("options") && !drift.has("mounted")) {
+    if (options != null && drift.has("options") && !drift.has("mounted")) {
       // With both source and path, mount does not add the former options.
-      CheckedCommand.run(node, List.of("mount", "-o", "remount," + options, source, path));
+      String remount = "remount," + options;
+      if ("ext4".equals(FstabMounts.type(fstab, path))) {
+        remount = remount.replaceAll(DATA_MODE, "");
+      }
+      CheckedCommand.run(node, List.of("mount", "-o", remount, source, path));
     }
     DataDisk.writeFstab(
         node, options == null ? fstab : FstabMounts.withOptions(fstab, path, options));

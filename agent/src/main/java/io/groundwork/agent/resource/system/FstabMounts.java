@@ -29,6 +29,10 @@ public final class FstabMounts {
     return Objects.requireNonNullElse(field(fstab, path, 3), OPTIONS);
   }
 
+  public static @Nullable String type(String fstab, String path) {
+    return field(fstab, path, 2);
+  }
+
   private static @Nullable String field(String fstab, String path, int index) {
     for (String line : fstab.split("\n", -1)) {
       List<String> words = words(line);

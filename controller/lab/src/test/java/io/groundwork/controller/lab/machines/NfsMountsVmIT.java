@@ -114,7 +114,7 @@ class NfsMountsVmIT {
         .set("/components/nfs/exports", "[" + EXPORT.formatted("/srv/team") + "]")
         .set(
             "/hosts/node1/baseline/disks",
-            "[{device: /dev/vdb, mount: /data, fs: ext4, options: [nosuid]}]");
+            "[{device: /dev/vdb, mount: /data, fs: ext4, options: [nosuid, data=writeback]}]");
     softly.assertThat(run(3, "install")).contains("/mnt/old-files stays mounted");
     expect(SERVER, "findmnt -no VFS-OPTIONS /data", "rw,nosuid,noatime");
     lab.asRoot(CLIENT, "systemctl stop reader");
