@@ -142,6 +142,11 @@ record FittedSettings(InspectedHost host, List<String> roles) {
                 lines.add(
                     "# %s has %s free, but %s."
                         .formatted(each.path(), Format.size(each.free()), obstacle(each.state()))));
+    for (UnusedDisk group : host.freeVolumeGroups()) {
+      lines.add(
+          "# The volume group %s has %s unused. lvextend -r adds that to a file system."
+              .formatted(group.device(), Format.size(group.size())));
+    }
     List<UnusedDisk> disks = host.blankDisks();
     if (!disks.isEmpty()) {
       lines.add(

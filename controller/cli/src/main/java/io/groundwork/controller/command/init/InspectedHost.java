@@ -57,9 +57,16 @@ record InspectedHost(NamedHost named, ShellReport report) {
   }
 
   List<UnusedDisk> blankDisks() {
-    return lines("blank (\\d{1,18}) (/\\S+)")
-        .map(line -> new UnusedDisk(line.group(2), number(line, 1)))
-        .toList();
+    return unused("blank (\\d{1,18}) (/\\S+)");
+  }
+
+  /** Returns LVM's volume groups that have 1 GB or more outside of their volumes. */
+  List<UnusedDisk> freeVolumeGroups() {
+    return unused("group (\\d{10,18}) (\\S+)");
+  }
+
+  private List<UnusedDisk> unused(String pattern) {
+    return lines(pattern).map(line -> new UnusedDisk(line.group(2), number(line, 1))).toList();
   }
 
   boolean runs(String product) {

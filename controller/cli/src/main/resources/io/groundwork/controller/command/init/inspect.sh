@@ -38,6 +38,8 @@ while read -r _ path type options _; do
   echo "mount $state $(space "$path")";
 done </proc/self/mounts;
 
+vgs --noheadings --nosuffix --units b -o vg_free,vg_name 2>/dev/null | while read -r free group; do echo "group $free $group"; done;
+
 lsblk -dnbrpo NAME,TYPE,RO,RM,SIZE 2>/dev/null | while read -r disk type readonly removable size; do
   case "$disk $type $readonly$removable" in /dev/zram*) continue;; *" disk 00"|*" loop 00") ;; *) continue;; esac;
   [ "$(lsblk -nr "$disk" 2>/dev/null | wc -l)" = 1 ] || continue;

@@ -293,4 +293,12 @@ class InspectedInventoryTest {
     assertThat(text("pulsar")).contains(local.toString());
     assertThat(valid(text("pulsar"))).hasSize(1);
   }
+
+  @Test
+  void theUnusedSpaceOfAVolumeGroupIsNamed() throws IOException {
+    machine(SMALL + "; group 400G ubuntu-vg; group 4194304 full-vg");
+    assertThat(text(KAFKA))
+        .contains("# The volume group ubuntu-vg has 400")
+        .doesNotContain("full-vg");
+  }
 }
