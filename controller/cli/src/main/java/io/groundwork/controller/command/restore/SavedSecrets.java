@@ -15,10 +15,15 @@ import java.util.stream.Stream;
 record SavedSecrets(Backup.Folder saved) {
   private static final Pattern NAME = Pattern.compile("(?i)\\.(key|password|keytab|p12|pfx|jks)$");
   private static final Pattern CONTENT =
-      Pattern.compile("PRIVATE KEY-----|\\A\\x05\\x02|(?m)^kind: Secret$");
+      Pattern.compile(
+          "PRIVATE KEY-----|\\A\\x05\\x02|(?m)^kind: (Secret|EncryptionConfiguration)$"
+              + "|^(sasl\\.jaas\\.config|[\\w.]*password) *=(?! *\\$\\{)");
   private static final Pattern INSERTED = Pattern.compile("\\$\\{file:(?:[^}\\n]*/)?([^}/\\n]+)}");
 
-  /** Returns the paths of keys, keytabs, and the files that an inventory inserts. */
+  /**
+   * Returns the paths of keys, keytabs, clients' passwords, and the files that an inventory
+   * inserts.
+   */
   List<Path> paths() {
     Set<String> inserted =
         saved.files().stream()

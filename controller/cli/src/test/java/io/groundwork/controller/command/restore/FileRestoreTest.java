@@ -126,6 +126,8 @@ class FileRestoreTest {
     files.add(file("prod-secrets/db", "geheim"));
     files.add(file("sudo", "geheim"));
     files.add(file("ssh/id", "-----BEGIN OPENSSH PRIVATE KEY-----"));
+    files.add(file("source/client.properties", "a=b\nsasl.jaas.config=M required password=x;"));
+    files.add(file("etcd/keys", "apiVersion: v1\nkind: EncryptionConfiguration\n"));
     files.add(file("plugins/a.jar", "classes"));
 
     assertThat(restore(false)).isZero();
