@@ -38,8 +38,6 @@ public record KubernetesSettings(
   private static final String SCRIPT = "kubernetes-settings.sh";
   private static final String SCRATCH = "/run/groundwork-settings/";
   private static final String CERTIFICATE = "/etc/kubernetes/pki/apiserver";
-  private static final String MADE_BY_KUBEADM =
-      "/etc/kubernetes/([\\w-]+\\.conf|pki/(etcd/|ca\\.|sa\\.|apiserver|front-proxy-).*)";
 
   @Override
   public String id() {
@@ -99,7 +97,7 @@ public record KubernetesSettings(
       if (each.getKey().matches("--(" + ProgramSettings.FILE_ARGUMENT + ")")
           && path.startsWith("/")
           && !wanted.files().containsKey(path)
-          && (isMember || !path.matches(MADE_BY_KUBEADM))
+          && (isMember || !path.matches(ProgramSettings.MADE_BY_KUBEADM))
           && !node.isFile(node.realPath(path))) {
         throw new IOException(each + " names no file on this node; put it there, or into files");
       }

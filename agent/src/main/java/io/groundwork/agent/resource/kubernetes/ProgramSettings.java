@@ -33,6 +33,9 @@ public record ProgramSettings(
   /** The arguments that name a file to read. */
   public static final String FILE_ARGUMENT = ".*-file|(?!runtime-).*config";
 
+  public static final String MADE_BY_KUBEADM =
+      "/etc/kubernetes/([\\w-]+\\.conf|pki/(etcd/|ca\\.|sa\\.|apiserver|front-proxy-).*)";
+
   private static final String ONE_SPELLING =
       "--[\\w/.,=:@-]+(?<!:)|\\w+: (true|[1-9]\\d{0,5}|\"([A-Za-z/][\\w/.-]*|\\d+[KMG]i)\")";
 

@@ -17,6 +17,7 @@ import io.groundwork.controller.component.kubeadm.cluster.ClusterEdits;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneReplacement;
+import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
 import io.groundwork.controller.component.kubeadm.cluster.Keepalived;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.NodeSettings;
@@ -68,6 +69,10 @@ final class NodeRequirements {
             .request(RoutedNetwork.UNIT_FILE)
             .request(ClusterPreflight.ROUTES)
             .request(new FactRequest.NetworkCard(host.address()), DaemonJson.REQUEST);
+    Object resolvConf = KubeNode.settings(host).kubelet().get("resolvConf");
+    if (resolvConf != null && !resolvConf.toString().equals("/etc/resolv.conf")) {
+      requirements.options(List.of(resolvConf.toString()));
+    }
     String version = KubeNode.settings(host).version().toString();
     for (ProgramArchive each : KubeNode.settings(host).archivesOfNode()) {
       String place = KubeNode.NAME + ".archives." + each.name().text();
@@ -78,6 +83,7 @@ final class NodeRequirements {
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null && KubeNode.settings(host).controlPlane()) {
       requirements.request(Keepalived.requests());
+      ControlPlaneServer.all(cluster).forEach(each -> requirements.options(each.filesOfNode()));
       requirements.data(
           List.of(KubernetesMember.ETCD_DATA),
           KubeNode.controlPlanes(inventory).size() > ControlPlaneReplacement.LEAST_OTHERS

@@ -65,6 +65,16 @@ public record ControlPlaneServer(String setting, String section, ServerSettings 
     return arguments;
   }
 
+  /** Returns the files that the arguments name, and that neither files nor kubeadm brings. */
+  public List<String> filesOfNode() {
+    return arguments().entrySet().stream()
+        .filter(each -> each.getKey().matches(ProgramSettings.FILE_ARGUMENT))
+        .map(Map.Entry::getValue)
+        .filter(path -> !path.startsWith(ProgramSettings.FOLDER))
+        .filter(path -> !path.matches(ProgramSettings.MADE_BY_KUBEADM))
+        .toList();
+  }
+
   /** Returns the mounts for the inventory's files, the node's own files and the audit log. */
   List<String> volumes() {
     Map<String, String> volumes = new TreeMap<>();

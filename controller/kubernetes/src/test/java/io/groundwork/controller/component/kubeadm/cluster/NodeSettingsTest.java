@@ -204,4 +204,27 @@ class NodeSettingsTest {
     assertThat(turns()).containsExactly("[cp1] after [cp2, cp3]");
     assertThat(refusalOfRebuild()).isEmpty();
   }
+
+  @Test
+  void theFilesOfTheNodeThatSettingsNameAreNeededBeforeItJoins() {
+    set("kubelet", "{resolvConf: /etc/pods.conf}");
+    set(
+        "cluster/api_server",
+        """
+        arguments:
+          oidc-ca-file: /etc/company/oidc.pem
+          client-ca-file: /etc/kubernetes/pki/ca.crt
+          audit-policy-file: audit.yaml
+          audit-log-path: /srv/audit
+        files: [audit.yaml]
+        """);
+
+    assertThat(
+            new KubeadmComponent()
+                .requirements(cluster.inventory(), cluster.host("cp1"))
+                .namedPaths()
+                .inputs())
+        .filteredOn(path -> !path.endsWith("certs.d"))
+        .containsExactly("/etc/pods.conf", "/etc/company/oidc.pem");
+  }
 }
