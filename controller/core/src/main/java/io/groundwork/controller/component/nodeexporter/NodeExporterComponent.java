@@ -12,11 +12,13 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.shared.check.ActiveUnits;
 import io.groundwork.controller.component.shared.check.MetricServed;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
@@ -157,6 +159,11 @@ public final class NodeExporterComponent implements Component {
   @Override
   public Prerequisites prerequisites(PlanContext planContext, Host host) {
     return Prerequisites.ofUnits(NAME + ".service");
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return ActiveUnits.of(host -> loggedUnits(planContext, host));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -22,6 +23,7 @@ import io.groundwork.controller.component.baseline.PackageSupply;
 import io.groundwork.controller.component.playbook.PlaybookFiles.ParsedPlay;
 import io.groundwork.controller.component.playbook.PlaybookFiles.PlayEntry;
 import io.groundwork.controller.component.playbook.UserPlaybook.UserArchive;
+import io.groundwork.controller.component.shared.check.ActiveUnits;
 import io.groundwork.controller.component.shared.service.KernelRepair;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.InvalidInputException;
@@ -215,6 +217,16 @@ public final class PlaybookComponent implements UsesLocalFiles {
             .takeWhile(each -> !(each instanceof ConditionalCommand))
             .toList();
     return new Prerequisites(List.of(), Prerequisites.of(first).units(), List.of());
+  }
+
+  @Override
+  public List<String> loggedUnits(PlanContext planContext, Host host) {
+    return Prerequisites.of(inOrder(planContext, host).toList()).units();
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    return ActiveUnits.of(host -> loggedUnits(planContext, host));
   }
 
   /** Only warns, because an earlier entry or component may add the repository. */

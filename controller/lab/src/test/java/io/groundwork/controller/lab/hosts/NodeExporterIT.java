@@ -79,8 +79,11 @@ class NodeExporterIT {
 
     lab.asRoot("node1", "systemctl is-active own && ls /opt/own");
 
-    lab.asRoot("node1", "systemctl stop node-exporter");
     String file = inventory.write().toString();
+    Groundwork.run("status", "-i", file).expectExit(0);
+    lab.asRoot("node1", "systemctl stop node-exporter own");
+    assertThat(Groundwork.run("status", "-i", file).expectExit(3).text())
+        .contains("node-exporter.service is not active", "own.service is not active");
     Groundwork.run("verify", "-i", file, "--only", "node-exporter").expectExit(3);
 
     Groundwork.run("reset", "-i", file, "--only", "node-exporter,playbook", "--yes").expectExit(0);
