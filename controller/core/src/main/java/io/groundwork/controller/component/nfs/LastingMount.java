@@ -37,7 +37,7 @@ record LastingMount(Inventory inventory, Host client, MountSetting setting) {
     return setting.from().replaceAll("^.*?:(?=/)|(?<!:)/+$", "");
   }
 
-  private boolean isFrom(Host host) {
+  boolean isFrom(Host host) {
     return List.of(host.name(), host.address()).contains(serverName());
   }
 

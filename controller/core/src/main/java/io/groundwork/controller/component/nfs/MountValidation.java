@@ -56,6 +56,11 @@ final class MountValidation {
       return new Violation(
           "nothing can be mounted on '" + path + "'", "expected a directory such as /mnt/team");
     }
+    if (path.equals("/opt") && !host.roles().stream().allMatch(NfsHosts.NAME::equals)) {
+      return new Violation(
+          "the mount on /opt would cover the programs of the host's roles",
+          "mount it on a directory such as /opt/shared");
+    }
     List<String> others = new ArrayList<>(DataDisks.mountPoints(host));
     LastingMount.of(mount.inventory(), host).forEach(each -> others.add(each.path()));
     others.remove(path);

@@ -80,7 +80,10 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
     }
     List<Host> clients =
         inventory.with(NfsHosts.NAME).stream()
-            .filter(h -> exports.stream().anyMatch(e -> !NfsHosts.options(e, h).isEmpty()))
+            .filter(
+                h ->
+                    exports.stream().anyMatch(e -> !NfsHosts.options(e, h).isEmpty())
+                        || LastingMount.of(inventory, h).stream().anyMatch(m -> m.isFrom(host)))
             .toList();
     List<String> networks =
         exports.stream()
@@ -117,6 +120,12 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
   public void preflight(PlanContext planContext, Findings findings) {
     new NfsPreflight(planContext, findings).check();
     WithdrawnExports.warn(planContext, findings);
+  }
+
+  @Override
+  public void preflightSources(
+      PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
+    new NfsPreflight(planContext, findings).checkMountPoints(host, nodeQueries);
   }
 
   @Override

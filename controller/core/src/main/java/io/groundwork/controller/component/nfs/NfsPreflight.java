@@ -2,12 +2,17 @@ package io.groundwork.controller.component.nfs;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
+import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.system.ExportsText.Entry;
+import io.groundwork.agent.resource.system.FstabMounts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.baseline.Baseline;
+import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
@@ -20,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Checks exports against the facts of the machines, before anything is changed. */
 final class NfsPreflight {
+  private static final int FIND_MILLIS = 10_000;
+
   private final PlanContext planContext;
   private final Findings findings;
 
@@ -68,6 +75,49 @@ final class NfsPreflight {
       writeAccess(host, facts, export);
     }
     byHand(host, facts);
+    if (facts.traits().isFirewalldRunning()
+        && Baseline.settings(host).firewall() == BaselineSettings.Firewall.OPEN) {
+      clientsByName(host);
+    }
+  }
+
+  private void clientsByName(Host server) {
+    var hosts = planContext.inventory().hosts();
+    List<String> names =
+        NfsHosts.exports(server).stream()
+            .flatMap(export -> export.clients().keySet().stream())
+            .filter(each -> new ClientPattern(each).network().isEmpty() && !hosts.containsKey(each))
+            .filter(each -> hosts.values().stream().map(Host::address).noneMatch(each::equals))
+            .distinct()
+            .toList();
+    if (!names.isEmpty()) {
+      new HostCheck(findings, server.name(), "firewall")
+          .warning(
+              "firewalld may keep out these clients of NFS: " + String.join(", ", names),
+              "install opens the ports only for addresses, networks and hosts of the inventory",
+              "Write their addresses or networks in the export's clients.");
+    }
+  }
+
+  /** Looks into no mounted directory, which would block while its server is down. */
+  void checkMountPoints(Host host, NodeQueries nodeQueries) {
+    Facts facts = planContext.facts(host);
+    for (LastingMount mount : new MountPhase(planContext).mounts(host)) {
+      String path = mount.path();
+      var search =
+          List.of("find", path, "-mindepth", "1", "!", "-name", "lost+found", "-print", "-quit");
+      if (FstabMounts.source(facts.text(MountPhase.FSTAB).orElse(""), path) == null
+          && facts.mounts().stream().noneMatch(each -> each.path().equals(path))
+          && nodeQueries
+              .ask(host.name(), new NodeQuery.Output(search, FIND_MILLIS))
+              .matches(found -> found.text().startsWith(path))) {
+        new HostCheck(findings, host.name(), "mount-point")
+            .error(
+                path + " is not empty",
+                "a mount there would hide its files",
+                "Move them away, or set another path in baseline.mounts.");
+      }
+    }
   }
 
   private void client(Host host, Facts facts) {

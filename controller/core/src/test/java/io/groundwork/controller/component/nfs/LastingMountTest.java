@@ -7,6 +7,7 @@ import io.groundwork.agent.query.NfsMountStates;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.NfsMountTable;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.fixture.FakeQueries;
 import io.groundwork.controller.fixture.FindingText;
@@ -135,5 +136,37 @@ class LastingMountTest {
                 .getClass()
                 .getSimpleName())
         .isEqualTo(verdict);
+  }
+
+  @Test
+  void checkNamesAMountPointWithFilesButLooksIntoNoMount() {
+    mount("nas:/a");
+    assertThat(problemsIfFindPrints("/mnt/a/file\n"))
+        .containsExactly("E client mount-point: /mnt/a is not empty");
+    assertThat(problemsIfFindPrints("")).isEmpty();
+
+    cluster.facts("client").mount("nas:/a", "/mnt/a", "nfs4", 0);
+    assertThat(problemsIfFindPrints("/mnt/a/file\n")).isEmpty();
+  }
+
+  private List<String> problemsIfFindPrints(String output) {
+    Findings findings = new Findings();
+    FakeQueries find = (host, query) -> new Answer.Text(output);
+    new NfsComponent()
+        .preflightSources(cluster.planContext(), cluster.host("client"), find, findings);
+    return FindingText.problems(findings.all());
+  }
+
+  @Test
+  void optIsAMountPointOnlyWhereNoRoleHasPrograms() {
+    cluster.set("/hosts/client/baseline/mounts", "[{from: 'nas:/opt', path: /opt}]");
+    assertThat(cluster.validate().messagesWithHint()).isEmpty();
+
+    cluster.set("/components/node-exporter", "{version: 1.12.0, archive: /dist/a.tgz}");
+    cluster.set("/hosts/client/roles", "[node-exporter]");
+    assertThat(cluster.validate().messagesWithHint())
+        .singleElement()
+        .asString()
+        .contains("/opt/shared");
   }
 }

@@ -245,4 +245,26 @@ class NfsClientsTest {
     assertThat(checkMounts((host, query) -> new Answer.Failure("no answer", false)))
         .containsExactly("E client nfs-mounts: the NFS mounts could not be checked");
   }
+
+  @Test
+  void clientsWithoutAnAddressAreNamedUntilTheyHaveOne() {
+    cluster.facts("server").firewalldRunning();
+    cluster.set(
+        "/components/nfs/exports",
+        "[{path: /srv/a, clients: {client: [rw], '*.example.com': [ro]}}]");
+    assertThat(FindingText.problems(cluster.preflight("nfs")))
+        .containsExactly(
+            "W server firewall: firewalld may keep out these clients of NFS: *.example.com");
+
+    cluster.set("/components/nfs/exports", "[{path: /srv/a, clients: {10.88.0.0/24: [ro]}}]");
+    assertThat(FindingText.problems(cluster.preflight("nfs"))).isEmpty();
+    assertThat(openings("server")).containsExactly("2049/tcp 10.88.0.0/24");
+  }
+
+  @Test
+  void theFirewallAdmitsAHostThatMountsUnderAnotherName() {
+    cluster.set("/components/nfs/exports", "[{path: /srv/a, clients: {other.example.com: [rw]}}]");
+    cluster.set("/hosts/other/baseline/mounts", "[{from: 'server:/srv/a', path: /mnt/a}]");
+    assertThat(openings("server")).containsExactly("2049/tcp 10.99.0.1");
+  }
 }

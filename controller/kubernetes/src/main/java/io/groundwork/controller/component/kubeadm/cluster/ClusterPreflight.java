@@ -50,8 +50,9 @@ public final class ClusterPreflight {
       EtcdUpgradeCheck.check(new NodeVersion(node), findings);
     }
     for (KubeNode node : nodes) {
-      if (cluster.get().settings().network() == null
-          && !isForeign(planContext, cluster.get(), node)) {
+      if (!cluster.get().settings().usesRoutes()) {
+        PodNetworkLeftovers.checkFilesBesideManifest(node, findings);
+      } else if (!isForeign(planContext, cluster.get(), node)) {
         PodNetworkLeftovers.checkFiles(node, findings);
       }
       if (node.isMember()) {
@@ -134,14 +135,14 @@ public final class ClusterPreflight {
               + services
               + " must not overlap with the networks of the machines",
           leftovers.isEmpty()
-              ? "Set other networks under components.kubeadm.cluster, or remove the interface if it is"
+              ? "Set other networks under components.kubeadm.cluster, or reboot the machine if this is"
                   + " left over from an earlier cluster."
               : removal(leftovers));
     }
   }
 
   private static String removal(List<String> interfaces) {
-    return "If the earlier pod network is not needed any more, run as root: "
+    return "If the earlier pod network is not needed any more, reboot the machine, or run as root: "
         + String.join("; ", interfaces.stream().map(name -> "ip link delete " + name).toList());
   }
 

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
-import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -26,21 +25,32 @@ public final class PodNetworkLeftovers {
     return INTERFACES.stream().filter(name -> node.has(DEVICES + name)).toList();
   }
 
+  private static Stream<String> files(KubeNode node) {
+    return Stream.ofNullable(node.facts().file(DIRECTORY))
+        .flatMap(directory -> directory.entries().stream())
+        .filter(name -> name.matches(".*\\.(conf|conflist|json)"))
+        .map(name -> DIRECTORY + "/" + name)
+        .sorted();
+  }
+
+  /** Only warns, because the name of the manifest's own file is unknown. */
+  static void checkFilesBesideManifest(KubeNode node, Findings findings) {
+    List<String> files = files(node).toList();
+    if (!files.isEmpty() && !node.isMember() && !node.isInterrupted()) {
+      new HostCheck(findings, node.name(), "cni-configuration")
+          .warning(
+              "an earlier pod network has left " + String.join(", ", files),
+              "the container runtime uses only the first file by name, which may not be that of kubeadm.cluster.network",
+              "Delete the files, and reboot the machine, which removes that network's interfaces and routes.");
+    }
+  }
+
   /**
    * Names the files that win over Groundwork's. On a member they may be intended, as with Multus.
    */
   static void checkFiles(KubeNode node, Findings findings) {
-    FileFact directory = node.facts().file(DIRECTORY);
-    if (directory == null) {
-      return;
-    }
     List<String> files =
-        directory.entries().stream()
-            .filter(name -> name.matches(".*\\.(conf|conflist|json)"))
-            .map(name -> DIRECTORY + "/" + name)
-            .filter(path -> path.compareTo(ClusterEdits.PLUGINS) < 0)
-            .sorted()
-            .toList();
+        files(node).filter(path -> path.compareTo(ClusterEdits.PLUGINS) < 0).toList();
     HostCheck check = new HostCheck(findings, node.name(), "cni-configuration");
     for (String file : files) {
       String seen = file + " takes precedence over Groundwork's pod network";

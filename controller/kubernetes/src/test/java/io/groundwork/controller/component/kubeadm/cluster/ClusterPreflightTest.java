@@ -135,10 +135,14 @@ class ClusterPreflightTest {
   }
 
   @Test
-  void thePodNetworkOfAManifestMayHaveItsFile() {
+  void besideAManifestOnlyTheFilesOfANewNodeAreNamed() {
     cluster.set("/components/kubeadm/cluster/network", "{file: /dist/flannel.yaml}");
-    cluster.facts("w1").directory("/etc/cni/net.d", "10-flannel.conflist");
-    assertThat(findings()).isEmpty();
+    join("cp1", "ours");
+    cluster.facts("cp1").directory("/etc/cni/net.d", "10-flannel.conflist");
+    cluster.facts("w1").directory("/etc/cni/net.d", "10-calico.conflist", "calico-kubeconfig");
+    assertThat(findings())
+        .containsExactly(
+            "W w1 cni-configuration: an earlier pod network has left /etc/cni/net.d/10-calico.conflist");
   }
 
   @ParameterizedTest
@@ -193,5 +197,13 @@ class ClusterPreflightTest {
                 + series
                 + " is past its end of life, scheduled for "
                 + last);
+  }
+
+  @Test
+  void calicosRouteWithoutAnInterfaceNeedsAReboot() {
+    cluster
+        .facts("w1")
+        .file(ClusterPreflight.ROUTES, "* 0001F40A 00000000 0001 0 0 0 C0FFFFFF 0 0 0\n");
+    assertThat(onlyError()).contains("10.244.1.0/26", "reboot the machine");
   }
 }
