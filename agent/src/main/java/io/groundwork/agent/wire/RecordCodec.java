@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * than the few calls of a run.
  */
 final class RecordCodec implements Codec {
-  /** Null in every run. Reading the first annotation would take a tenth of an agent's start. */
-  private static final Set<String> USUALLY_NULL = Set.of("Locked.whyUnwritable", "Outcome.error");
+  /** Null in most runs. Reading the first annotation would take a tenth of an agent's start. */
+  private static final Set<String> USUALLY_NULL =
+      Set.of("Locked.whyUnwritable", "Outcome.error", "FileSystemId.uuid", "ProcessHealth.crash");
 
   private final Class<?> type;
   private final RecordComponent[] components;
