@@ -3,10 +3,12 @@ package io.groundwork.controller.component.kafka.controller;
 import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.QuorumMember;
+import io.groundwork.agent.query.PortResults;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Controller;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ControllersCanStop(Controllers controllers, Set<String> stopping, boolean restarts)
     implements ControllerGate {
+  /** Twice this time outlasts the garbage collection of a busy controller. */
+  private static final int FROZEN_MILLIS = 4000;
+
   @Override
   public String name() {
     return stopping.size() == 1 ? "controller may go now" : "controllers may go now";
@@ -52,8 +57,26 @@ public record ControllersCanStop(Controllers controllers, Set<String> stopping, 
             .filter(controller -> !ControllerGate.silence(controller, nodeQueries).isEmpty())
             .map(Controller::id)
             .collect(Collectors.toSet());
-    return ControllerGate.evaluate(
-        controllers, nodeQueries, quorum -> evaluate(quorum, serving, silent));
+    var quorum = controllers.quorum(nodeQueries);
+    if (quorum.isAnswered()) {
+      return evaluate(quorum.answer(), serving, silent);
+    }
+    return !restarts && serving.stream().allMatch(each -> isFrozen(each, nodeQueries))
+        ? new Verdict.Pass("not serving")
+        : new AbsentControllers(controllers).explain(Verdict.closed(quorum), nodeQueries);
+  }
+
+  /** The kernel accepts connections for a frozen process, until its backlog is full. */
+  private static boolean isFrozen(Controller controller, NodeQueries nodeQueries) {
+    var targets =
+        new KeptListeners(controller.process().properties().values()).targets(controller.host());
+    return !targets.isEmpty()
+        && nodeQueries
+            .ask(controller.name(), new PortResults.Query(targets, FROZEN_MILLIS))
+            .matches(
+                ports ->
+                    ports.all().stream()
+                        .noneMatch(each -> each.outcome() == PortResults.Outcome.ANSWERED));
   }
 
   private Verdict evaluate(Answer.Quorum quorum, List<Controller> serving, Set<Integer> silent) {

@@ -134,6 +134,16 @@ class ControllerGatesTest {
   }
 
   @Test
+  void frozenControllersMayStopOnceTheQuorumIsLost() {
+    quorum.frozen("node2", "node3");
+    assertThat(stop("node2", "node3")).as("old connections still work").isInstanceOf(Never.class);
+
+    quorum.active(-1);
+    assertThat(stop("node2", "node3")).isEqualTo(new Pass("not serving"));
+    assertThat(stop("node1", "node2")).as("node1 answers").isInstanceOf(NotYet.class);
+  }
+
+  @Test
   void aControllerWaitsWhileAnotherIsBehindOrDown() {
     quorum.voter(3002, 60_000);
     assertThat(restart("node1")).isEqualTo(new NotYet("the controllers [3002] have not caught up"));
