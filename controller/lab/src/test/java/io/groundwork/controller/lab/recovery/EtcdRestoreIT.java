@@ -111,7 +111,7 @@ class EtcdRestoreIT {
     operator.run("plan").expectExit(0);
   }
 
-  /** Gives the volume another path, as a restore by hand does. */
+  /** Gives the volume another path, as a restore by hand does, and awaits its new pod. */
   private void moveTheDataOfEtcd() {
     lab.asRoot(
         PLANE,
@@ -123,7 +123,9 @@ class EtcdRestoreIT {
         sed -i 's| path: /var/lib/etcd$|&-moved|' etcd.yaml
         grep -q etcd-moved etcd.yaml
         mv etcd.yaml manifests/
-        timeout 180 bash -c 'until kubectl --kubeconfig admin.conf get secret witness; do sleep 1; done'
+        export KUBECONFIG=/etc/kubernetes/admin.conf
+        timeout 180 bash -c 'until kubectl -n kube-system get pod etcd-node1 -o yaml | grep etcd-moved; do sleep 1; done'
+        kubectl -n kube-system wait --for=condition=Ready --timeout=2m pod/etcd-node1
         """);
   }
 
