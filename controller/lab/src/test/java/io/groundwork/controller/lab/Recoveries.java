@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
@@ -71,6 +72,21 @@ public record Recoveries(Lab lab, Path inventory, Map<String, Object> connection
     return Stream.of(nodes)
         .map(node -> node + "=" + lab.sshFingerprint(node))
         .collect(Collectors.joining(","));
+  }
+
+  /** Elects the preferred leaders, which the controller otherwise does seconds after its start. */
+  public void settleLeaders() throws Exception {
+    try (TopicClients clients = new TopicClients(connection)) {
+      MirrorSites.await(
+          "the preferred leaders",
+          () ->
+              clients
+                  .admin
+                  .electLeaders(ElectionType.PREFERRED, null)
+                  .partitions()
+                  .get()
+                  .isEmpty());
+    }
   }
 
   /** Creates a topic with messages, of which a group with the same name has read a part. */

@@ -51,6 +51,7 @@ class RecoverZooKeeperIT {
 
   @Test
   void aSurvivorThatIsBehindTheBrokersIsRefusedUntilNewerDataIsBack() throws Exception {
+    cluster.settleLeaders();
     lab.asRoot("node3", "systemctl stop zookeeper");
     cluster.fill("later");
     lab.asRoot("node1", "systemctl stop zookeeper; cp -a " + DATA + " /root/saved");
