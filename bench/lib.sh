@@ -43,6 +43,13 @@ median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2
 # seconds MILLISECONDS: with two digits that count, or as whole seconds.
 seconds() { LC_ALL=C awk -v s="$1" 'BEGIN { s /= 1000; printf s < 1 ? "%.2f s" : s < 10 ? "%.1f s" : "%.0f s", s }'; }
 
+# with_spread MILLISECONDS…: the median, with the least and the most.
+with_spread() {
+  local sorted
+  mapfile -t sorted < <(printf '%s\n' "$@" | sort -n)
+  echo "$(seconds "$(median "$@")") ($(seconds "${sorted[0]}") to $(seconds "${sorted[-1]}"))"
+}
+
 ratio() { LC_ALL=C awk -v a="$1" -v b="$2" 'BEGIN { printf "%.1f", a / b }'; }
 
 fraction() { LC_ALL=C awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }

@@ -67,10 +67,3 @@ side_by_side() {
   done
   row "$2" "${cells[@]}"
 }
-
-# with_spread MILLISECONDS…: the median, with the least and the most.
-with_spread() {
-  local sorted
-  mapfile -t sorted < <(printf '%s\n' "$@" | sort -n)
-  echo "$(seconds "$(median "$@")") ($(seconds "${sorted[0]}") to $(seconds "${sorted[-1]}"))"
-}
