@@ -354,8 +354,8 @@ final class BaselinePhases {
         }
         return own + KEPT + found;
       }
-      boolean hasOriginal = present().isEmpty() || original().isPresent();
-      if (servesOwnClock ? hasOriginal : !hasServers) {
+      boolean willHaveBackup = present().isEmpty() || original().isPresent();
+      if (servesOwnClock ? willHaveBackup : !hasServers) {
         // The distribution's servers are in the file of its package, which may not be there yet.
         return own + "include " + conf + FileBackup.ENDING + "\n";
       }

@@ -57,7 +57,10 @@ record TimeServers(Inventory inventory, Host host) {
     return servers(host).isEmpty() || servesOwnClock();
   }
 
-  /** Beside an outside server, the host's own clock would hide that this server is lost. */
+  /**
+   * Checks whether the host falls back on its own clock. With an outside server it must not,
+   * because that would hide the server's loss.
+   */
   private boolean servesOwnClock() {
     return isNamed(host, servers(host))
         && servers(host).stream().allMatch(each -> hostNamed(each).isPresent());

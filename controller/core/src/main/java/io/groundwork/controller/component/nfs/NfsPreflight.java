@@ -77,11 +77,11 @@ final class NfsPreflight {
     byHand(host, facts);
     if (facts.traits().isFirewalldRunning()
         && Baseline.settings(host).firewall() == BaselineSettings.Firewall.OPEN) {
-      clientsByName(host);
+      warnOfClientsWithoutAddress(host);
     }
   }
 
-  private void clientsByName(Host server) {
+  private void warnOfClientsWithoutAddress(Host server) {
     var hosts = planContext.inventory().hosts();
     List<String> names =
         NfsHosts.exports(server).stream()
@@ -99,7 +99,7 @@ final class NfsPreflight {
     }
   }
 
-  /** Looks into no mounted directory, which would block while its server is down. */
+  /** Refuses new mount points with files. Skips mounted ones, which a dead server would block. */
   void checkMountPoints(Host host, NodeQueries nodeQueries) {
     Facts facts = planContext.facts(host);
     for (LastingMount mount : new MountPhase(planContext).mounts(host)) {

@@ -65,7 +65,7 @@ public record AbsentQuorums(RunContext context, PlanContext hosts) {
     }
   }
 
-  /** Returns the one that must start first; nothing for a cluster that is stopped as a whole. */
+  /** Returns the absent quorum that starts first; none if its whole cluster is stopped. */
   public Optional<AbsentQuorum> find() {
     List<String> order =
         context.runInputs().playbook().plays().stream().map(Play::component).toList();

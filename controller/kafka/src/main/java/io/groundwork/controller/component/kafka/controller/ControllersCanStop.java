@@ -66,7 +66,7 @@ public record ControllersCanStop(Controllers controllers, Set<String> stopping, 
         : new AbsentControllers(controllers).explain(Verdict.closed(quorum), nodeQueries);
   }
 
-  /** The kernel accepts connections for a frozen process, until its backlog is full. */
+  /** Checks whether no listener answers. The kernel still accepts connections for it. */
   private static boolean isFrozen(Controller controller, NodeQueries nodeQueries) {
     var targets =
         new KeptListeners(controller.process().properties().values()).targets(controller.host());

@@ -33,7 +33,7 @@ public final class PodNetworkLeftovers {
         .sorted();
   }
 
-  /** Only warns, because the name of the manifest's own file is unknown. */
+  /** Warns of all files on a new node, because the name of the manifest's file is unknown. */
   static void checkFilesBesideManifest(KubeNode node, Findings findings) {
     List<String> files = files(node).toList();
     if (!files.isEmpty() && !node.isMember() && !node.isInterrupted()) {
