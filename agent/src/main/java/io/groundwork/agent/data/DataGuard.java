@@ -33,22 +33,27 @@ public record DataGuard(DataRecord record) {
 
   /** Returns the files by path; none for a record without directories in use. */
   public Map<String, String> files() {
-
     Map<String, String> files = new LinkedHashMap<>();
     for (RecordedDirectory entry : record.entries()) {
       DataDirectory directory = entry.directory();
-      if (entry.isInUse() && (directory.kind() != Kind.SCRATCH || entry.isOnSeparateDisk())) {
-        if (directory.kind() != Kind.SCRATCH) {
-          files.put(PROGRAM, SCRIPT);
-        }
+      if (!entry.isInUse()) {
+        continue;
+      }
+      if (directory.kind() != Kind.SCRATCH) {
+        files.put(PROGRAM, SCRIPT);
+      }
+      if (directory.kind() != Kind.SCRATCH || entry.isOnSeparateDisk()) {
         files.put("/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN, dropIn(directory));
-        if (entry.isOnSeparateDisk()) {
-          files.put(DiskWait.PROGRAM, DISK_WAIT);
-          files.put(DiskWait.TEMPLATE, DiskWait.TEXT);
-        }
-        if (directory.unit().equals(OffsetsAtStop.UNIT)) {
-          files.put(BrokerStopLimit.PATH, BrokerStopLimit.TEXT);
-        }
+      }
+      // A service's own unit asks for the wait if its logs may be on another disk.
+      if (entry.isOnSeparateDisk()
+          || directory.kind() == Kind.MEMBER
+          || directory.kind() == Kind.SCRATCH) {
+        files.put(DiskWait.PROGRAM, DISK_WAIT);
+        files.put(DiskWait.TEMPLATE, DiskWait.TEXT);
+      }
+      if (directory.unit().equals(OffsetsAtStop.UNIT)) {
+        files.put(BrokerStopLimit.PATH, BrokerStopLimit.TEXT);
       }
     }
     return files;

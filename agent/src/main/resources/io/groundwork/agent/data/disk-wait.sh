@@ -1,12 +1,21 @@
 #!/bin/sh
-# Written by Groundwork. disk-wait UNIT waits for the disks with the unit's data, starts the unit, and ends.
+# Written by Groundwork. disk-wait UNIT waits for the disks with the unit's data and logs, starts the unit, and ends.
 unit=$1
 record=${2:-/var/lib/groundwork/data}
-mounts=$(awk -F '\t' -v unit="$unit" '$3 == unit && $4 == "used" && $9 != "/" { print $9 }' "$record" | sort -u)
-# Lists have one mount point a line.
+# Lists have one entry a line.
 IFS='
 '
 set -f
+
+recorded() { awk -F '\t' -v unit="$unit" '$3 == unit && $4 == "used" { print $9 }' "$record"; }
+
+# A newer systemctl quotes a name that has an escape, such as "my\\x2ddisk.mount".
+required() {
+  systemctl show -p Requires "$unit" | grep -o '[^= "]*[.]mount' | sed 's/\\\\/\\/g' |
+    while read -r name; do systemctl show -p Where -- "$name"; done | sed -n 's/^Where=//p'
+}
+
+mounts=$({ recorded; required; } | grep '^/.' | sort -u)
 
 missing() {
   for mount in $mounts; do

@@ -304,7 +304,8 @@ class DataGuardTest {
     var onDisk = entry(Kind.SCRATCH, unit, new FileSystemId("/data", "xfs", ""));
     var onRoot = entry(Kind.SCRATCH, unit, new FileSystemId("/", "xfs", ""));
 
-    assertThat(new DataGuard(new DataRecord(List.of(onRoot))).files()).isEmpty();
+    assertThat(new DataGuard(new DataRecord(List.of(onRoot))).files())
+        .containsOnlyKeys(DiskWait.PROGRAM, DiskWait.TEMPLATE);
     assertThat(new DataGuard(new DataRecord(List.of(onDisk))).files())
         .containsKeys(DiskWait.PROGRAM, DiskWait.TEMPLATE)
         .extractingByKey("/etc/systemd/system/" + unit + ".d/" + DataGuard.DROP_IN)

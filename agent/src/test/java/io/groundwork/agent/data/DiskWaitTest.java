@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script with a systemctl whose disk is mounted after some pauses. */
 class DiskWaitTest {
@@ -51,12 +52,53 @@ class DiskWaitTest {
         exit
         """
             .formatted(pauses, state, wantedBy));
+
+    run(root);
+
+    assertThat(String.join(" ", Files.readAllLines(starts))).isEqualTo(started);
+  }
+
+  /** systemd 219 prints an escaped name as it is, 252 in quotes. */
+  @ParameterizedTest
+  @ValueSource(strings = {"my\\x2dlogs.mount", "\"my\\\\x2dlogs.mount\""})
+  void aDiskThatOnlyTheUnitRequiresIsAwaited(String required, @TempDir Path root) throws Exception {
+    GuardedHost host = new GuardedHost(root, UNIT);
+    DataRecord record =
+        new DataRecord(
+            List.of(
+                RecordedDirectory.awaited(
+                    "own",
+                    new DataDirectory("/data", DataDirectory.Kind.MEMBER, UNIT),
+                    new FileSystemId("/", "xfs", "1"))));
+    host.write("/record", record.text(), 0);
+    host.write("/script", new DataGuard(record).files().get(DiskWait.PROGRAM), 0);
+    host.write("/requires", "Requires=-.mount system.slice " + required + "\n", 0);
+    Path starts = host.write("/starts", "", 0);
+    host.before("sleep", "exit");
+    host.before(
+        "systemctl",
+        """
+        case "$*" in
+          'show -p Requires kubelet.service') cat requires ;;
+          'show -p Where -- -.mount') echo Where=/ ;;
+          'show -p Where -- my\\x2dlogs.mount') echo Where=/my-logs ;;
+          '--quiet is-active /my-logs') [ -s starts ] ;;
+          show*/my-logs) echo RequiredBy=kubelet.service ;;
+          *start*) echo "$*" >>starts ;;
+        esac
+        exit
+        """);
+
+    run(root);
+
+    assertThat(Files.readAllLines(starts))
+        .containsExactly("start /my-logs", "--no-block --job-mode=fail start " + UNIT);
+  }
+
+  private static void run(Path root) throws Exception {
     ProcessBuilder script =
         new ProcessBuilder("sh", "script", UNIT, "record").directory(root.toFile());
     script.environment().put("PATH", root + "/bin:" + System.getenv("PATH"));
-
     assertThat(script.start().waitFor()).isZero();
-
-    assertThat(String.join(" ", Files.readAllLines(starts))).isEqualTo(started);
   }
 }

@@ -51,6 +51,7 @@ class LoggingTest {
             "file=/home/log/gc.log:time,tags:filecount=4,filesize=1024M",
             "\nEnvironment=SERVER_LOG=/home/log/server.log\n")
         .containsPattern("RequiresMountsFor=/var/lib/.* /home/log\n")
+        .contains("\nWants=groundwork-disk-wait@" + service + ".service\n\n[Service]")
         .doesNotContain("ProtectHome");
   }
 

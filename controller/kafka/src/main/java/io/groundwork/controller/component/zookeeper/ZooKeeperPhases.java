@@ -133,7 +133,7 @@ final class ZooKeeperPhases {
             jdk.home(),
             "",
             TMP,
-            logFile(member).mountedWith(MemberData.directories(member.host())),
+            logFile(member).mountLines(ZooKeeper.UNIT, MemberData.directories(member.host())),
             65536,
             arguments(member, log),
             inputs,

@@ -12,19 +12,19 @@ import io.groundwork.controller.lab.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A host boots before the storage that has the data of its broker and its controller. */
+/** A host boots before the storage that has the data or the logs of its services. */
 @Tag(Suite.REPAIRS)
-@OnLab(LabState.BARE)
+@OnLab(value = LabState.BARE, eachTest = true)
 class LateDiskIT {
   private static final String HOST = "node2";
 
-  /** The mount fails until /run/san exists. */
+  /** Has a mount point as its argument. The mount fails until /run/san exists. */
   private static final String DISK =
       """
-      mkdir -p /srv/disk /data
+      mkdir -p /srv/disk %1$s
       printf '[Unit]\\nDefaultDependencies=no\\n[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nStartLimitInterval=0\\nExecStart=/bin/test -e /run/san\\n' >/etc/systemd/system/san.service
-      echo '/srv/disk /data none bind,nofail,x-systemd.requires=san.service 0 0' >>/etc/fstab
-      touch /run/san; systemctl daemon-reload; systemctl start data.mount
+      echo '/srv/disk %1$s none bind,nofail,x-systemd.requires=san.service 0 0' >>/etc/fstab
+      touch /run/san; systemctl daemon-reload; systemctl start %1$s
       """;
 
   private final Lab lab;
@@ -36,7 +36,7 @@ class LateDiskIT {
   @Test
   void aServiceStartsWithItsLateDiskUnlessItWasStopped() throws Exception {
     lab.markDirty();
-    lab.asRoot(HOST, DISK);
+    lab.asRoot(HOST, DISK.formatted("/data"));
     HostsYaml inventory =
         lab.kafka4Inventory()
             .set("/hosts/node2/kafka/log_dirs", "[/data/1, /data/2]")
@@ -63,6 +63,26 @@ class LateDiskIT {
     operator.once("reset", "--yes").expectExit(0);
     assertThat(lab.asRoot(HOST, "find /etc/systemd/system /var/lib -maxdepth 2"))
         .doesNotContain("disk-wait", "data-guard", "data-scanned");
+  }
+
+  @Test
+  void aServiceStartsWithALateDiskThatHasOnlyItsLogs() throws Exception {
+    lab.markDirty();
+    lab.asRoot(HOST, DISK.formatted("/san-logs"));
+    HostsYaml inventory =
+        lab.kafka4Inventory()
+            .set("/hosts/node2/kafka/logging/directory", "/san-logs/kafka")
+            .set("/hosts/node2/kafka-controller/logging/directory", "/san-logs/controller");
+    ScriptedOperator operator = new ScriptedOperator(lab, inventory);
+    operator.once("install").expectExit(0);
+
+    bootWithoutTheDisk();
+    operator.once("stop", "--only", "kafka", "--limit", HOST).expectExit(0);
+    lab.asRoot(HOST, "touch /run/san");
+    awaitActive("kafka-controller.service");
+
+    operator.once("start").expectExit(0);
+    awaitActive("kafka-controller.service kafka.service");
   }
 
   private void anOlderHostGetsTheWaitWithoutARestart(ScriptedOperator operator) {

@@ -154,7 +154,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
         .describedAs("Kafka Connect worker", "https://kafka.apache.org/documentation/#connect")
         .after(worker.host().has(Broker.NAME) ? List.of(Broker.UNIT) : List.of())
         .java(HostJdk.of(planContext, worker.host()).home(), process.tmp())
-        .data(List.of(Worker.DATA))
+        .disks(List.of(Worker.DATA), log)
         .inputs(inputs)
         .arguments(arguments)
         .sandbox(

@@ -13,7 +13,7 @@ public final class JavaUnitBuilder {
   private String after = "";
   private String javaHome = "";
   private String tmp = "";
-  private List<String> data = List.of();
+  private List<String> mounts = List.of();
   private int openFiles = 65_536;
   private List<String> arguments = List.of();
   private List<String> inputs = List.of();
@@ -40,11 +40,6 @@ public final class JavaUnitBuilder {
   public JavaUnitBuilder java(String home, String tmp) {
     this.javaHome = home;
     this.tmp = tmp;
-    return this;
-  }
-
-  public JavaUnitBuilder data(List<String> data) {
-    this.data = data;
     return this;
   }
 
@@ -80,9 +75,14 @@ public final class JavaUnitBuilder {
     return this;
   }
 
-  /** Adds what the log needs in this release of Java. Follows data, arguments and preparation. */
+  /** Lets the service wait for the disks of its data directories and its log. */
+  public JavaUnitBuilder disks(List<String> data, LogFile log) {
+    this.mounts = log.mountLines(name + ".service", data);
+    return this;
+  }
+
+  /** Adds what the log needs in this release of Java. Follows arguments and preparation. */
   public JavaUnitBuilder logging(LogFile log, int java) {
-    this.data = log.mountedWith(data);
     this.arguments = Stream.concat(log.gcOptions(java).stream(), arguments.stream()).toList();
     this.preparation = Stream.concat(preparation.stream(), log.unitLines().stream()).toList();
     return this;
@@ -108,7 +108,7 @@ public final class JavaUnitBuilder {
             javaHome,
             "",
             tmp,
-            data,
+            mounts,
             openFiles,
             arguments,
             inputs,

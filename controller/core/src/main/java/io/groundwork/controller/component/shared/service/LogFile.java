@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.shared.service;
 
+import io.groundwork.agent.data.DiskWait;
 import io.groundwork.agent.data.ServerLog;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
@@ -123,9 +124,16 @@ public record LogFile(
     return settings.directory() == null ? List.of() : List.of(ServerLog.UNIT_LINE + path());
   }
 
-  /** Returns the directories whose disks the unit waits for. */
-  public List<String> mountedWith(List<String> data) {
-    return Stream.concat(data.stream(), Stream.ofNullable(settings.directory())).toList();
+  /**
+   * Returns the lines with which a unit requires the disks of its data and logs. Without them, a
+   * boot with a missing disk would start the service on the empty directory below the mount point.
+   * The data guard asks for the {@link DiskWait} only on behalf of the data.
+   */
+  public List<String> mountLines(String unit, List<String> data) {
+    String required = "RequiresMountsFor=" + String.join(" ", data);
+    return settings.directory() == null
+        ? List.of(required)
+        : List.of(required + " " + directory, "Wants=" + new DiskWait(unit).name());
   }
 
   /** Returns the paths that the sandbox must leave writable. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param marker environment value that identifies everything the process was started from
  * @param tmp the directory for Java's temporary files, on a file system that allows executables;
  *     empty for other programs
- * @param data directories of data and logs; the service starts only with their disks mounted
+ * @param mounts lines of the [Unit] section that name the disks: {@link LogFile#mountLines}
  * @param files limit of open files
  * @param arguments the arguments of java, or the complete command of another program
  * @param inputs the files that the process reads at its start, besides the unit file
@@ -39,7 +39,7 @@ public record ServiceUnit(
     String javaHome,
     String marker,
     String tmp,
-    List<String> data,
+    List<String> mounts,
     int files,
     List<String> arguments,
     List<String> inputs,
@@ -128,13 +128,9 @@ public record ServiceUnit(
     return String.join(" ", all());
   }
 
-  /**
-   * Returns the line that makes the service require the mounts of its data directories. Without it,
-   * a boot with a missing disk would start the service on the empty directory below the mount
-   * point.
-   */
+  /** Returns the lines about disks, each preceded by a line break. */
   public String mountLines() {
-    return data.isEmpty() ? "" : "\nRequiresMountsFor=" + String.join(" ", data);
+    return lines(mounts);
   }
 
   /** Returns the sandbox lines, each preceded by a line break. */
@@ -203,7 +199,7 @@ public record ServiceUnit(
         javaHome,
         mark,
         tmp,
-        data,
+        mounts,
         files,
         arguments,
         inputs,

@@ -155,7 +155,7 @@ public record BrokerService(
         .unit("Kafka broker " + broker.id(), jdk, PROPERTIES, agent)
         .inputs(inputs)
         .after(after())
-        .data(settings.logDirs())
+        .disks(settings.logDirs(), log)
         .openFiles(128_000)
         .arguments(
             process.arguments(

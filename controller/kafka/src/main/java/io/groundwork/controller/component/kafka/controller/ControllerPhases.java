@@ -186,7 +186,7 @@ public final class ControllerPhases {
     return process
         .unit("Kafka controller " + controller.id(), jdk, PROPERTIES, agent)
         .after(migrates() ? List.of(ZooKeeper.UNIT) : List.of())
-        .data(data)
+        .disks(data, log)
         .arguments(
             process.arguments(
                 settings.heap(),
