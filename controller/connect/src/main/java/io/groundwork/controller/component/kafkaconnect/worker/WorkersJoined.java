@@ -23,6 +23,11 @@ record WorkersJoined(Workers workers) implements WorkersGate {
   }
 
   @Override
+  public List<Suspect> neededServices() {
+    return suspects();
+  }
+
+  @Override
   public Verdict check(NodeQueries nodeQueries) {
     try {
       WorkerGroup group = WorkerGroup.read(workers, nodeQueries);

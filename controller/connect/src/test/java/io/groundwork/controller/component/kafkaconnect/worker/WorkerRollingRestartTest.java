@@ -138,6 +138,13 @@ class WorkerRollingRestartTest {
   }
 
   @Test
+  void theWaitForTheGroupEndsIfAnyWorkerStaysDown() {
+    assertThat(new WorkersJoined(cluster.workers()).neededServices())
+        .map(service -> service.host() + " " + service.unit())
+        .containsExactly("c1 kafka-connect.service", "c2 kafka-connect.service");
+  }
+
+  @Test
   void theGateOutlastsADelayThatTheInventorySets() {
     cluster.hosts.set(
         TwoWorkers.SETTINGS + "/properties", "{scheduled.rebalance.max.delay.ms: 300000}");
