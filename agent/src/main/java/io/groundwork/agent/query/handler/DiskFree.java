@@ -8,6 +8,8 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,31 +36,44 @@ final class DiskFree {
   }
 
   Answer answer(NodeQuery.DiskUsage query) {
-    List<Answer.Disk> disks = new ArrayList<>();
-    Duration limit = Duration.ofMillis(query.timeoutMillis());
+    if (query.directories().isEmpty()) {
+      return new Answer.Disks(List.of()); // df would measure every file system.
+    }
+    List<String> argv = new ArrayList<>(List.of("df", "-B1", COLUMNS, "--"));
+    argv.addAll(query.directories());
     try {
-      for (String directory : query.directories()) {
-        // Before any access from this process, which a hung file system would block for good.
-        CommandResult df = commands.run(limit, List.of("df", "-B1", COLUMNS, "--", directory));
-        Matcher row = ROW.matcher(df.output());
-        if (row.find()) {
-          disks.add(
-              new Answer.Disk(
-                  directory,
-                  row.group(5),
-                  number(row, 1),
-                  number(row, 2),
-                  number(row, 3),
-                  number(row, 4),
-                  view.isWritable(directory)));
-        } else if (SystemError.ofText(df.output()) != SystemError.NO_FILE) {
-          return new Answer.Failure(df.output().strip(), false);
+      // Before any access from this process, which a hung file system would block for good.
+      CommandResult df = commands.run(Duration.ofMillis(query.timeoutMillis()), argv);
+      List<String> present = new ArrayList<>(query.directories());
+      present.removeIf(directory -> !df.ok() && Files.notExists(Path.of(directory)));
+      Matcher row = ROW.matcher(df.output());
+      List<Answer.Disk> disks = new ArrayList<>();
+      for (String directory : present) {
+        if (!row.find()) {
+          return new Answer.Failure(error(df.output()), false);
         }
+        disks.add(
+            new Answer.Disk(
+                directory,
+                row.group(5),
+                number(row, 1),
+                number(row, 2),
+                number(row, 3),
+                number(row, 4),
+                view.isWritable(directory)));
       }
+      return new Answer.Disks(disks);
     } catch (IOException e) {
       return new Answer.Failure(ResourceErrors.describe(e), false);
     }
-    return new Answer.Disks(disks);
+  }
+
+  private static String error(String output) {
+    return output
+        .lines()
+        .filter(line -> line.startsWith("df: ") && SystemError.ofText(line) != SystemError.NO_FILE)
+        .findFirst()
+        .orElse(output.strip());
   }
 
   private static long number(Matcher row, int column) {

@@ -1,9 +1,9 @@
 package io.groundwork.agent.resource.system;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Records the lines of /etc/hosts from which names were removed, so that they can be restored.
@@ -25,7 +25,9 @@ public final class ReplacedHostsLines {
     }
   }
 
-  private final Set<Taken> taken = new LinkedHashSet<>();
+  /** By their text: linking a record's hashCode would delay every agent. */
+  private final Map<String, Taken> taken = new LinkedHashMap<>();
+
   private boolean absent;
 
   public static ReplacedHostsLines parse(String text) {
@@ -34,15 +36,13 @@ public final class ReplacedHostsLines {
     String was = "";
     for (String line : text.split("\n", -1)) {
       String rest = line.isEmpty() ? "" : line.substring(1);
-      if (line.startsWith("@") || line.startsWith("+")) {
-        if (line.startsWith("+")) {
-          parsed.taken.add(new Taken(above, was, rest));
-          was = "";
-        } else {
-          parsed.whole(above, was);
-          above = rest;
-          was = "";
-        }
+      if (line.startsWith("+")) {
+        parsed.add(List.of(new Taken(above, was, rest)));
+        was = "";
+      } else if (line.startsWith("@")) {
+        parsed.whole(above, was);
+        above = rest;
+        was = "";
       } else if (line.startsWith("-")) {
         was = rest;
       } else if (line.equals(ABSENT)) {
@@ -55,13 +55,13 @@ public final class ReplacedHostsLines {
 
   private void whole(String above, String was) {
     if (!was.isEmpty()) {
-      taken.add(new Taken(above, was, ""));
+      add(List.of(new Taken(above, was, "")));
     }
   }
 
   /** Adds lines to the record. */
   public void add(List<Taken> more) {
-    taken.addAll(more);
+    more.forEach(one -> taken.putIfAbsent(one.text(), one));
   }
 
   /** Records that the file did not exist. */
@@ -74,9 +74,7 @@ public final class ReplacedHostsLines {
   }
 
   public String text() {
-    StringBuilder text = new StringBuilder(absent ? ABSENT + "\n" : "");
-    taken.forEach(one -> text.append(one.text()));
-    return text.toString();
+    return (absent ? ABSENT + "\n" : "") + String.join("", taken.keySet());
   }
 
   /**
@@ -89,7 +87,7 @@ public final class ReplacedHostsLines {
     if (ends) {
       lines.remove(lines.size() - 1);
     }
-    List<Taken> last = new ArrayList<>(taken);
+    List<Taken> last = new ArrayList<>(taken.values());
     for (int i = last.size() - 1; i >= 0; i--) {
       restore(lines, last.get(i));
     }
