@@ -7,12 +7,9 @@ import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.ConnectorState.Target;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
-import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
-import java.time.Duration;
-import java.util.function.Function;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectStep;
 
 /** The steps that a command takes with one connector of a running cluster. */
 public record NamedConnector(ClusterConnectors cluster, String name) {
@@ -43,7 +40,7 @@ public record NamedConnector(ClusterConnectors cluster, String name) {
 
   /** Returns the step that deletes it, and passes when the worker no longer lists it. */
   public Step delete() {
-    return new Attempt(
+    return new ConnectStep(
         "connector deleted",
         changes -> {
           QueryResult<Answer.Text> deleted =
@@ -60,23 +57,6 @@ public record NamedConnector(ClusterConnectors cluster, String name) {
   }
 
   private Step request(String result, NodeQuery<Answer.Text> query) {
-    return new Attempt(result, changes -> Verdict.ofText(changes.change(cluster.host(), query)));
-  }
-
-  private record Attempt(String name, Function<NodeChanges, Verdict> attempt) implements Step {
-    @Override
-    public String component() {
-      return Worker.NAME;
-    }
-
-    @Override
-    public Duration timeout() {
-      return Duration.ofSeconds(90);
-    }
-
-    @Override
-    public Verdict run(NodeChanges nodeChanges) {
-      return attempt.apply(nodeChanges);
-    }
+    return new ConnectStep(result, cluster.host(), query);
   }
 }

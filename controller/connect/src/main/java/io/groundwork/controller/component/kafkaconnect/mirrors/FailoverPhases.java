@@ -13,6 +13,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectStep;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.report.Format;
 import java.io.IOException;
@@ -187,7 +188,7 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
             pages.stream()
                 .<Step>map(
                     page ->
-                        new MirrorStep(
+                        new ConnectStep(
                             "groups set",
                             mirror.host(),
                             new MirrorQuery.SetPositions(target, page, Mirror.QUERY_MILLIS)))
@@ -213,7 +214,8 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
   }
 
   private Step store(String text, Failover failover) {
-    return MirrorStep.store(text, mirror.workers().brokers(), mirror.name(), stored.with(failover));
+    return ConnectStep.store(
+        text, mirror.workers().brokers(), mirror.name(), stored.with(failover));
   }
 
   private static Phase gate(String title, Gate gate) {

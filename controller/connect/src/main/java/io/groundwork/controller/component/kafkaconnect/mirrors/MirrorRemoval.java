@@ -10,6 +10,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.topics.ClusterTopics;
+import io.groundwork.controller.component.kafkaconnect.cluster.ConnectStep;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ClusterConnectors;
@@ -72,7 +73,7 @@ public record MirrorRemoval(
     if (!connectors.contains(messages)) {
       // Connect keeps the offsets of a deleted connector, and can reset them only if it exists.
       steps.add(
-          new MirrorStep(
+          new ConnectStep(
               messages + " created, to delete its positions",
               cluster.host(),
               new ConnectQuery.Put(
@@ -85,17 +86,17 @@ public record MirrorRemoval(
     }
     steps.addAll(ConnectorRetirement.of(workers, selection));
     if (stored != null) {
-      steps.add(MirrorStep.store("record deleted", brokers, selection.name(), null));
+      steps.add(ConnectStep.store("record deleted", brokers, selection.name(), null));
     }
     for (String connector : deleted) {
       // A new mirror of this name would continue at these positions.
       steps.add(
-          new MirrorStep(
+          new ConnectStep(
               "positions of " + connector + " deleted",
               cluster.host(),
               new ConnectQuery.DeleteOffsets(cluster.port(), connector, Mirror.QUERY_MILLIS)));
       steps.add(
-          new MirrorStep(
+          new ConnectStep(
               connector + " deleted",
               cluster.host(),
               new ConnectQuery.Delete(cluster.port(), connector, Mirror.QUERY_MILLIS)));
@@ -111,7 +112,7 @@ public record MirrorRemoval(
                 topics.stream()
                     .<Step>map(
                         topic ->
-                            new MirrorStep(
+                            new ConnectStep(
                                 topic + " deleted",
                                 brokers.queryHost(),
                                 new TopicQuery.Delete(

@@ -1,4 +1,4 @@
-package io.groundwork.controller.component.kafkaconnect.mirrors;
+package io.groundwork.controller.component.kafkaconnect.cluster;
 
 import io.groundwork.agent.mirror.ClusterLogin;
 import io.groundwork.agent.mirror.MirrorRecord;
@@ -9,12 +9,17 @@ import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.Step;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
-import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import java.time.Duration;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A change of one of a mirror's clusters that is a single request. */
-record MirrorStep(String name, String host, NodeQuery<Answer.Text> query) implements Step {
+/** A change of a connector, or of one of a mirror's clusters. */
+public record ConnectStep(String name, Function<NodeChanges, Verdict> attempt) implements Step {
+  /** Creates a step that is a single request. */
+  public ConnectStep(String name, String host, NodeQuery<Answer.Text> query) {
+    this(name, changes -> Verdict.ofText(changes.change(host, query)));
+  }
+
   @Override
   public String component() {
     return Worker.NAME;
@@ -28,15 +33,13 @@ record MirrorStep(String name, String host, NodeQuery<Answer.Text> query) implem
 
   @Override
   public Verdict run(NodeChanges nodeChanges) {
-    return Verdict.ofText(nodeChanges.change(host, query));
+    return attempt.apply(nodeChanges);
   }
 
   /** Returns the step that writes the record of a mirror, or with null deletes it. */
-  static Step store(String text, Brokers brokers, String mirror, @Nullable MirrorRecord stored) {
-    return new MirrorStep(
-        text,
-        brokers.queryHost(),
-        new MirrorQuery.StoreRecord(
-            ClusterLogin.ofMember(brokers.servers()), mirror, stored, 30_000));
+  public static Step store(String text, Brokers to, String mirror, @Nullable MirrorRecord stored) {
+    ClusterLogin login = ClusterLogin.ofMember(to.servers());
+    return new ConnectStep(
+        text, to.queryHost(), new MirrorQuery.StoreRecord(login, mirror, stored, 30_000));
   }
 }
