@@ -15,7 +15,8 @@ required() {
     while read -r name; do systemctl show -p Where -- "$name"; done | sed -n 's/^Where=//p'
 }
 
-mounts=$({ recorded; required; } | grep '^/.' | sort -u)
+needed() { { recorded; required; } | grep '^/.' | sort -u; }
+mounts=$(needed)
 
 missing() {
   for mount in $mounts; do
@@ -40,6 +41,8 @@ for mount in $late; do
 done
 while [ -n "$(missing)" ]; do
   sleep 10
+  # The unit may have been started with another directory since.
+  ! systemctl --quiet is-active "$unit" || mounts=$(needed)
   mount_again
 done
 # This job mode never cancels a stop or a shutdown.

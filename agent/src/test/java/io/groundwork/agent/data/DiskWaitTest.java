@@ -6,6 +6,7 @@ import io.groundwork.agent.node.DirectoryState.FileSystemId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,21 @@ class DiskWaitTest {
   @ParameterizedTest
   @ValueSource(strings = {"my\\x2dlogs.mount", "\"my\\\\x2dlogs.mount\""})
   void aDiskThatOnlyTheUnitRequiresIsAwaited(String required, @TempDir Path root) throws Exception {
+    assertThat(startsWithLogDisk(root, required, "exit"))
+        .containsExactly("start /my-logs", "--no-block --job-mode=fail start " + UNIT);
+  }
+
+  @Test
+  void aDiskIsLeftAloneOnceTheUnitRunsWithoutIt(@TempDir Path root) throws Exception {
+    String install = "echo Requires=-.mount >requires; touch running; exit";
+
+    assertThat(startsWithLogDisk(root, "my\\x2dlogs.mount", install))
+        .doesNotContain("start /my-logs");
+  }
+
+  /** Runs the script for a unit that requires this mount, with these commands in each pause. */
+  private static List<String> startsWithLogDisk(Path root, String required, String pause)
+      throws Exception {
     GuardedHost host = new GuardedHost(root, UNIT);
     DataRecord record =
         new DataRecord(
@@ -74,7 +90,7 @@ class DiskWaitTest {
     host.write("/script", new DataGuard(record).files().get(DiskWait.PROGRAM), 0);
     host.write("/requires", "Requires=-.mount system.slice " + required + "\n", 0);
     Path starts = host.write("/starts", "", 0);
-    host.before("sleep", "exit");
+    host.before("sleep", pause);
     host.before(
         "systemctl",
         """
@@ -83,16 +99,14 @@ class DiskWaitTest {
           'show -p Where -- -.mount') echo Where=/ ;;
           'show -p Where -- my\\x2dlogs.mount') echo Where=/my-logs ;;
           '--quiet is-active /my-logs') [ -s starts ] ;;
+          '--quiet is-active kubelet.service') [ -e running ] ;;
           show*/my-logs) echo RequiredBy=kubelet.service ;;
           *start*) echo "$*" >>starts ;;
         esac
         exit
         """);
-
     run(root);
-
-    assertThat(Files.readAllLines(starts))
-        .containsExactly("start /my-logs", "--no-block --job-mode=fail start " + UNIT);
+    return Files.readAllLines(starts);
   }
 
   private static void run(Path root) throws Exception {
