@@ -7,7 +7,6 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +36,6 @@ public record KubeadmPreflightGate(KubeNode kubeNode) implements Gate {
   @Override
   public String host() {
     return kubeNode.name();
-  }
-
-  @Override
-  public Duration timeout() {
-    return Duration.ofSeconds(90);
   }
 
   @Override
