@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -228,6 +229,8 @@ final class BaselinePhases {
     private static final String MARK =
         "# Written by Groundwork; its next run undoes changes here.\n";
     private static final String KEPT = "# Edit the rest in chrony.conf.before-groundwork.\n";
+    private static final Pattern SERVES_NOBODY =
+        Pattern.compile("(?im)^[ \t]*(port[ \t]|bindaddress[ \t]+(127\\.|::1))");
     private static final String DEBIAN = "/etc/chrony/chrony.conf";
     private static final String RED_HAT = "/etc/chrony.conf";
     private static final String CONF_D = "/etc/chrony/conf.d";
@@ -342,12 +345,13 @@ final class BaselinePhases {
       boolean hasServers = own.contains("\nserver ");
       boolean servesOwnClock = own.contains("\nlocal ");
       String found = present();
-      if (File.hasMark(found) && found.contains(KEPT)) {
+      boolean cannotInclude = servesOwnClock && SERVES_NOBODY.matcher(original().orElse("")).find();
+      if (File.hasMark(found) && (found.contains(KEPT) || cannotInclude)) {
         found = original().orElse("");
       }
       if (!found.isBlank() && !File.hasMark(found)) {
         if (own.contains("\nallow ")) {
-          found = found.replaceAll("(?im)^[ \t]*(port[ \t]|bindaddress[ \t]+(127\\.|::1))", "# $0");
+          found = SERVES_NOBODY.matcher(found).replaceAll("# $0");
         }
         if (hasServers && !servesOwnClock) {
           found = found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");

@@ -446,6 +446,21 @@ class BaselineComponentTest {
   }
 
   @Test
+  void aTimeServerOfAnEarlierReleaseServesAlthoughItsOriginalFileClosedThePort() {
+    cluster.set("/components/baseline", "{time: chrony, time_servers: [node1]}");
+    cluster
+        .facts("node1")
+        .file(new PrivateFile("/etc/chrony.conf"), "# Written by Groundwork\nserver node1\n")
+        .file(new PrivateFile("/etc/chrony.conf.before-groundwork"), "pool own\nport 0\n");
+
+    String written = chronyConf();
+
+    assertThat(written).endsWith("\npool own\n# port 0\n").doesNotContain("include");
+    cluster.facts("node1").file(new PrivateFile("/etc/chrony.conf"), written);
+    assertThat(chronyConf()).isEqualTo(written);
+  }
+
+  @Test
   void aPlaybooksOwnChronyFileRestartsNothing() {
     set("time: chrony");
     cluster
