@@ -40,7 +40,8 @@ class KubernetesReleaseIT {
     List<String> pods = containers().stream().filter(pod -> !pod.startsWith("groundwork")).toList();
     List<String> services = services();
 
-    System.out.println(Groundwork.install(inventory).expectExit(0).changedResources());
+    assertThat(Groundwork.install(inventory).expectExit(0).changedResources())
+        .allMatch(resource -> resource.matches(".*groundwork-(kernel|pod-network).*"));
 
     assertThat(Groundwork.install(inventory).expectExit(0).changedResources()).isEmpty();
     ConnectWorkers.run(inventory, "verify").expectExit(0);

@@ -53,9 +53,8 @@ class NfsReleaseVmIT {
     lab.asRoot(NODE, "mount -t nfs4 -o soft " + address + ":/srv/share /mnt; echo 1 >/mnt/file");
     String before = lab.asRoot(NODE, SERVER);
 
-    System.out.println(Groundwork.install(inventory).expectExit(0).changedResources());
-
     assertThat(Groundwork.install(inventory).expectExit(0).changedResources()).isEmpty();
+
     ConnectWorkers.run(inventory, "status").expectExit(0);
     assertThat(lab.asRoot(NODE, SERVER)).isEqualTo(before);
     assertThat(lab.asRoot(NODE, "echo 2 >>/mnt/file; cat /srv/share/file")).isEqualTo("1\n2");
