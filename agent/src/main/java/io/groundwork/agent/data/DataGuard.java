@@ -45,7 +45,7 @@ public record DataGuard(DataRecord record) {
       if (directory.kind() != Kind.SCRATCH || entry.isOnSeparateDisk()) {
         files.put("/etc/systemd/system/" + directory.unit() + ".d/" + DROP_IN, dropIn(directory));
       }
-      // A service's own unit asks for the wait if its logs may be on another disk.
+      // The unit of a member or worker with logging.directory wants the wait for that disk, too.
       if (entry.isOnSeparateDisk()
           || directory.kind() == Kind.MEMBER
           || directory.kind() == Kind.SCRATCH) {

@@ -27,16 +27,9 @@ class DiskWaitTest {
   void onlyMountsThatAreAskedForAreRepeatedBeforeTheStart(
       int pauses, String state, String wantedBy, String started, @TempDir Path root)
       throws Exception {
-    GuardedHost host = new GuardedHost(root, UNIT);
-    DataRecord record =
-        new DataRecord(
-            List.of(
-                RecordedDirectory.awaited(
-                    "own",
-                    new DataDirectory("/a disk/data", DataDirectory.Kind.VOLUME, UNIT),
-                    new FileSystemId("/a disk", "xfs", "1"))));
-    host.write("/record", record.text(), 0);
-    host.write("/script", new DataGuard(record).files().get(DiskWait.PROGRAM), 0);
+    GuardedHost host =
+        hostWith(
+            root, new DataDirectory("/a disk/data", DataDirectory.Kind.VOLUME, UNIT), "/a disk");
     host.write("/pauses", "", 0);
     Path starts = host.write("/starts", "", 0);
     host.before("sleep", "echo >>pauses; exit");
@@ -78,16 +71,8 @@ class DiskWaitTest {
   /** Runs the script for a unit that requires this mount, with these commands in each pause. */
   private static List<String> startsWithLogDisk(Path root, String required, String pause)
       throws Exception {
-    GuardedHost host = new GuardedHost(root, UNIT);
-    DataRecord record =
-        new DataRecord(
-            List.of(
-                RecordedDirectory.awaited(
-                    "own",
-                    new DataDirectory("/data", DataDirectory.Kind.MEMBER, UNIT),
-                    new FileSystemId("/", "xfs", "1"))));
-    host.write("/record", record.text(), 0);
-    host.write("/script", new DataGuard(record).files().get(DiskWait.PROGRAM), 0);
+    GuardedHost host =
+        hostWith(root, new DataDirectory("/data", DataDirectory.Kind.MEMBER, UNIT), "/");
     host.write("/requires", "Requires=-.mount system.slice " + required + "\n", 0);
     Path starts = host.write("/starts", "", 0);
     host.before("sleep", pause);
@@ -107,6 +92,17 @@ class DiskWaitTest {
         """);
     run(root);
     return Files.readAllLines(starts);
+  }
+
+  /** Returns a host that has the script, and a record of this directory. */
+  private static GuardedHost hostWith(Path root, DataDirectory directory, String mountPoint)
+      throws Exception {
+    GuardedHost host = new GuardedHost(root, UNIT);
+    FileSystemId disk = new FileSystemId(mountPoint, "xfs", "1");
+    DataRecord record = new DataRecord(List.of(RecordedDirectory.awaited("own", directory, disk)));
+    host.write("/record", record.text(), 0);
+    host.write("/script", new DataGuard(record).files().get(DiskWait.PROGRAM), 0);
+    return host;
   }
 
   private static void run(Path root) throws Exception {

@@ -50,7 +50,7 @@ final class DiskFree {
       List<Answer.Disk> disks = new ArrayList<>();
       for (String directory : present) {
         if (!row.find()) {
-          return new Answer.Failure(error(df.output()), false);
+          return new Answer.Failure(firstError(df.output()), false);
         }
         disks.add(
             new Answer.Disk(
@@ -68,7 +68,7 @@ final class DiskFree {
     }
   }
 
-  private static String error(String output) {
+  private static String firstError(String output) {
     return output
         .lines()
         .filter(line -> line.startsWith("df: ") && SystemError.ofText(line) != SystemError.NO_FILE)

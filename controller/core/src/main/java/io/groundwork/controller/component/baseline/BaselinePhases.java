@@ -229,7 +229,7 @@ final class BaselinePhases {
     private static final String MARK =
         "# Written by Groundwork; its next run undoes changes here.\n";
     private static final String KEPT = "# Edit the rest in chrony.conf.before-groundwork.\n";
-    private static final Pattern SERVES_NOBODY =
+    private static final Pattern CLOSES_PORT =
         Pattern.compile("(?im)^[ \t]*(port[ \t]|bindaddress[ \t]+(127\\.|::1))");
     private static final String DEBIAN = "/etc/chrony/chrony.conf";
     private static final String RED_HAT = "/etc/chrony.conf";
@@ -345,13 +345,13 @@ final class BaselinePhases {
       boolean hasServers = own.contains("\nserver ");
       boolean servesOwnClock = own.contains("\nlocal ");
       String found = present();
-      boolean cannotInclude = servesOwnClock && SERVES_NOBODY.matcher(original().orElse("")).find();
+      boolean cannotInclude = servesOwnClock && CLOSES_PORT.matcher(original().orElse("")).find();
       if (File.hasMark(found) && (found.contains(KEPT) || cannotInclude)) {
         found = original().orElse("");
       }
       if (!found.isBlank() && !File.hasMark(found)) {
         if (own.contains("\nallow ")) {
-          found = SERVES_NOBODY.matcher(found).replaceAll("# $0");
+          found = CLOSES_PORT.matcher(found).replaceAll("# $0");
         }
         if (hasServers && !servesOwnClock) {
           found = found.replaceAll("(?im)^[ \t]*(server|pool|sourcedir)[ \t]", "# $0");

@@ -127,7 +127,7 @@ public record LogFile(
   /**
    * Returns the lines with which a unit requires the disks of its data and logs. Without them, a
    * boot with a missing disk would start the service on the empty directory below the mount point.
-   * The data guard asks for the {@link DiskWait} only on behalf of the data.
+   * The data guard's drop-in starts the {@link DiskWait} only for data disks, so logs add it here.
    */
   public List<String> mountLines(String unit, List<String> data) {
     String required = "RequiresMountsFor=" + String.join(" ", data);
