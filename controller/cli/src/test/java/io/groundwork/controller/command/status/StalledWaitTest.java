@@ -3,6 +3,7 @@ package io.groundwork.controller.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.diagnosis.Symptoms;
+import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.PortResults.Outcome;
 import io.groundwork.agent.query.PortResults.Result;
@@ -192,6 +193,15 @@ class StalledWaitTest {
     scenario.nodes.get("node2").answers = query -> FakeAnswers.stopped(active, sub, seconds);
 
     assertThat(await("ERROR no licence").verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void aUnitThatAHandBackHasRemovedDoesNotEndTheWait() {
+    needsItsSuspect = true;
+    scenario.nodes.get("node2").answers =
+        query -> new HostAnswer.UnitActivity(false, "inactive", "dead", 0, 60L, null, "");
+
+    assertThat(await("").verdict()).isEqualTo("not-yet");
   }
 
   @Test

@@ -60,8 +60,9 @@ final class LostPeers {
   }
 
   private Optional<String> judge(Gate.Suspect service, UnitActivity unit) {
-    // A unit that still waits for its first start after a boot has no such time.
-    if (unit.isDown() && unit.downSeconds() != null && unit.downSeconds() >= DOWN_SECONDS) {
+    // A hand-back removes the unit. One that waits for its first start after a boot has no time.
+    Long downSeconds = unit.isInstalled() && unit.isDown() ? unit.downSeconds() : null;
+    if (downSeconds != null && downSeconds >= DOWN_SECONDS) {
       return Optional.of(service.unit() + " is down, and systemd does not restart it");
     }
     return loops
