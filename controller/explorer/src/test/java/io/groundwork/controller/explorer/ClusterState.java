@@ -24,7 +24,7 @@ record ClusterState(Set<String> lines) {
               "|",
               "^\\S+ (process|key|record) ",
               "groundwork-record",
-              "password",
+              "password|/plain.properties = fingerprint=",
               "groundwork.(generation|renewal)| = # secrets=",
               // One generation of keys, and the digest that covers it. Two are an unfinished
               // lock-out.
