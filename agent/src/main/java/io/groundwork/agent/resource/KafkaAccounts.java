@@ -73,30 +73,6 @@ public record KafkaAccounts(
     libraries = List.copyOf(libraries);
   }
 
-  /** Creates the accounts of an install, which also takes away. */
-  public KafkaAccounts(
-      String unit,
-      String brokers,
-      String logins,
-      Map<String, String> passwords,
-      List<String> rights,
-      boolean removesOthers,
-      Map<String, String> subjects,
-      List<String> libraries,
-      List<SaslMechanism> mechanisms) {
-    this(
-        unit,
-        brokers,
-        logins,
-        passwords,
-        rights,
-        removesOthers,
-        subjects,
-        libraries,
-        mechanisms,
-        false);
-  }
-
   /** Returns only these accounts, as a change that takes nothing away. */
   public KafkaAccounts adding(Predicate<String> users) {
     Map<String, String> ownPasswords = new TreeMap<>(passwords);

@@ -194,7 +194,8 @@ class ResourceRulesTest {
             true,
             Map.of(),
             List.of(),
-            List.of()),
+            List.of(),
+            false),
         new KafkaTopics(
             "kafka.service",
             "10.77.0.11:9092",

@@ -40,6 +40,6 @@ final class Listing {
     }
     passwords.keySet().removeAll(subjects.keySet());
     return new KafkaAccounts(
-        "", "", "", passwords, rights, removesOthers, subjects, List.of("libs"), List.of());
+        "", "", "", passwords, rights, removesOthers, subjects, List.of("libs"), List.of(), false);
   }
 }

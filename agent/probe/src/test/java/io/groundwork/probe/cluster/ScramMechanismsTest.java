@@ -46,6 +46,7 @@ class ScramMechanismsTest {
         false,
         Map.of(),
         List.of(),
-        List.of(SaslMechanism.values()));
+        List.of(SaslMechanism.values()),
+        false);
   }
 }

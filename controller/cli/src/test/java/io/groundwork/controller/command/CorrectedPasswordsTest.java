@@ -34,7 +34,16 @@ class CorrectedPasswordsTest {
     Map<String, String> users = Map.of("orders", "märked-1", "audit", "plain-2");
     return passwords.changes(
         new KafkaAccounts(
-            "kafka.service", "", "", users, List.of(), false, Map.of(), List.of(), List.of()),
+            "kafka.service",
+            "",
+            "",
+            users,
+            List.of(),
+            false,
+            Map.of(),
+            List.of(),
+            List.of(),
+            false),
         Drift.of(difference));
   }
 

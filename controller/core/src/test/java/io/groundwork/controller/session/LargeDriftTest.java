@@ -20,7 +20,16 @@ class LargeDriftTest {
   void aDriftThatIsLargerThanAFrameArrives() throws IOException {
     Resource noRights =
         new KafkaAccounts(
-            "kafka.service", "", "", Map.of(), List.of(), true, Map.of(), List.of(), List.of());
+            "kafka.service",
+            "",
+            "",
+            Map.of(),
+            List.of(),
+            true,
+            Map.of(),
+            List.of(),
+            List.of(),
+            false);
     try (Session session = open()) {
       assertThat(session.observe(List.of(noRights)).get(0).drift().differences())
           .hasSize(PipedAgent.RIGHTS);

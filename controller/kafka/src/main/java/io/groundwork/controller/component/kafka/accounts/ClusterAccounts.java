@@ -132,7 +132,8 @@ public final class ClusterAccounts {
         settings.otherUsers() == Others.REMOVE,
         subjects,
         libraries(),
-        settings.offeredMechanisms());
+        settings.offeredMechanisms(),
+        /* onlyAdds= */ false);
   }
 
   /** The cluster stores it: another way to compute it would make every such user a new one. */

@@ -111,7 +111,8 @@ class ClusterQuotasTest {
         cluster.planContext(),
         Brokers.of(cluster.planContext()).orElseThrow(),
         Map.of(
-            new KafkaAccounts("", "", "", Map.of(), rights, false, Map.of(), List.of(), List.of()),
+            new KafkaAccounts(
+                "", "", "", Map.of(), rights, false, Map.of(), List.of(), List.of(), false),
             drift),
         kafka,
         findings);

@@ -26,7 +26,8 @@ class LibrdkafkaWarningTest {
           false,
           Map.of(),
           List.of(),
-          List.of());
+          List.of(),
+          false);
 
   private static Optional<Finding> warning(PlanContextBuilder cluster, Drift drift) {
     Findings findings = new Findings();
