@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
+import io.groundwork.controller.command.repair.DamagedCluster.Shape;
 import io.groundwork.controller.engine.facts.Preflight;
 import io.groundwork.controller.engine.members.AbsentQuorums;
 import io.groundwork.controller.fixture.Damage;
 import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The brokers run, but two of the three controllers or ZooKeeper members do not. */
+/** At least two of the three controllers or ZooKeeper members do not run. */
 class AbsentQuorumTest {
   private static DamagedCluster cluster(Mode mode, Damage damage) {
     DamagedCluster cluster = DamagedCluster.installed(mode, 3);
@@ -50,6 +52,17 @@ class AbsentQuorumTest {
     assertAdvisesWithoutAWait(
         cluster, "recover", "verify", "install", "start", "restart", "rebuild --host node2");
     cluster.repair("recover");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStoppedClusterIsStartedBeforeAHostIsRemoved(Mode mode) {
+    DamagedCluster cluster = DamagedCluster.installed(new Shape(mode, 4, 3, Map.of()));
+    cluster.expect(0, "stop");
+
+    assertAdvisesWithoutAWait(cluster, "start.", "remove --host node4");
+    cluster.expect(0, "start");
+    cluster.expect(0, "remove --host node4");
   }
 
   private static void assertNamedBeforeAnyGate(DamagedCluster cluster, String advice) {

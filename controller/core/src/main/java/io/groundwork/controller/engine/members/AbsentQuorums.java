@@ -9,6 +9,7 @@ import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.DescribedArchives;
+import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,16 +69,21 @@ public record AbsentQuorums(RunContext context, PlanContext hosts) {
 
   /** Returns the absent quorum that starts first; none if its whole cluster is stopped. */
   public Optional<AbsentQuorum> find() {
+    return find(component -> false);
+  }
+
+  /** Also returns that of a stopped cluster, if the command has to ask one of its components. */
+  public Optional<AbsentQuorum> find(Predicate<String> isAsked) {
     List<String> order =
         context.runInputs().playbook().plays().stream().map(Play::component).toList();
     return context.components(MemberComponent.class).stream()
         .filter(each -> each.needsMajority(hosts))
         .sorted(Comparator.comparingInt(each -> order.indexOf(each.schema().name())))
-        .flatMap(each -> find(each).stream())
+        .flatMap(each -> find(each, isAsked).stream())
         .findFirst();
   }
 
-  private Optional<AbsentQuorum> find(MemberComponent quorum) {
+  private Optional<AbsentQuorum> find(MemberComponent quorum, Predicate<String> isAsked) {
     Inventory inventory = hosts.inventory();
     String name = quorum.schema().name();
     List<Host> voters = quorum.voters(inventory);
@@ -86,11 +93,14 @@ public record AbsentQuorums(RunContext context, PlanContext hosts) {
             .filter(each -> Objects.equals(each.cluster(inventory), quorum.cluster(inventory)))
             .map(each -> each.schema().name())
             .toList();
-    if (Quorum.of(voters).isMajority(running)
-        || cluster.stream().flatMap(this::running).findAny().isEmpty()) {
-      return Optional.empty();
-    }
-    return explain(quorum, running, cluster);
+    return Quorum.of(voters).isMajority(running)
+            || (isStopped(cluster) && cluster.stream().noneMatch(isAsked))
+        ? Optional.empty()
+        : explain(quorum, running, cluster);
+  }
+
+  private boolean isStopped(List<String> cluster) {
+    return cluster.stream().flatMap(this::running).findAny().isEmpty();
   }
 
   private Optional<AbsentQuorum> explain(
@@ -121,7 +131,7 @@ public record AbsentQuorums(RunContext context, PlanContext hosts) {
     long down = started.stream().filter(host -> isDown(host, name)).count();
     Finding finding =
         NextCommand.stoppedQuorum(
-            name,
+            isStopped(cluster) ? AdviceStep.run("start") : AdviceStep.run("start", "--only", name),
             "%d of %d members of %s run".formatted(running, quorum.voters(), name),
             "the cluster needs a majority of them");
     Cause cause = down == 0 ? Cause.STARTING : Cause.STOPPED;

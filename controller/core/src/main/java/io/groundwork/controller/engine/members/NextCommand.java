@@ -83,9 +83,8 @@ public final class NextCommand {
   }
 
   /** Advises the start of a quorum whose voters have their data. */
-  public static Finding stoppedQuorum(String component, String seen, String why) {
-    return Finding.error(
-        null, QUORUM_STOPPED, seen, why, Advice.of(AdviceStep.run("start", "--only", component)));
+  public static Finding stoppedQuorum(AdviceStep start, String seen, String why) {
+    return Finding.error(null, QUORUM_STOPPED, seen, why, Advice.of(start));
   }
 
   /** Advises the start of a stopped member, or what brings one that has never run. */

@@ -34,7 +34,10 @@ record QuorumChecks(RunContext context, PlanContext hosts) {
 
   /** Returns errors if the command is certain to fail, and a warning if it may. */
   List<Finding> absent(ChangingCommand command, Target target) {
-    AbsentQuorum quorum = new AbsentQuorums(context, hosts).find().orElse(null);
+    AbsentQuorum quorum =
+        new AbsentQuorums(context, hosts)
+            .find(each -> NEEDING.contains(command) && !isDispensable(each) && actsOn(target, each))
+            .orElse(null);
     if (quorum == null || quorum.cluster().stream().noneMatch(each -> actsOn(target, each))) {
       return List.of();
     }
@@ -50,6 +53,12 @@ record QuorumChecks(RunContext context, PlanContext hosts) {
       return List.of(quorum.finding());
     }
     return starts && quorum.cause() == AbsentQuorums.Cause.STOPPED ? List.of() : quorum.warnings();
+  }
+
+  /** A worker leaves without a question to the brokers. */
+  private boolean isDispensable(String component) {
+    return context.runInputs().components().get(component) instanceof MemberComponent members
+        && members.isDispensable();
   }
 
   private boolean actsOn(Target target, String component) {
@@ -87,7 +96,7 @@ record QuorumChecks(RunContext context, PlanContext hosts) {
         .map(
             name ->
                 NextCommand.stoppedQuorum(
-                    name,
+                    AdviceStep.run("start", "--only", name),
                     "no majority of " + name + " runs, and --only leaves it out",
                     "the selected services cannot start without it"))
         .toList();
