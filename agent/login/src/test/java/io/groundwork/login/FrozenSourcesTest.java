@@ -23,4 +23,11 @@ class FrozenSourcesTest {
             "Even a rename restarts brokers with company logins. Undo it, or say so in CHANGELOG.md")
         .isEqualTo("ebcae3416000d1871b5ea7c898a9976f7851a0bf922b88a6294c6120b39ee768");
   }
+
+  @Test
+  void theJarKeepsTheDateOfItsEntries() throws Exception {
+    assertThat(Files.readString(Path.of("pom.xml")))
+        .as("Another date restarts brokers with company logins. Undo it")
+        .contains("<project.build.outputTimestamp>2026-01-01T00:00:00Z<");
+  }
 }
