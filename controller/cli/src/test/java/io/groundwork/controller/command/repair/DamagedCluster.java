@@ -250,14 +250,8 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
     scenario.limit = values(command, "--limit");
     scenario.only = values(command, "--only");
-    boolean startsMajority =
-        Set.of("start", "install", "recover").contains(command.get(0))
-            && kafka.quorum.stream()
-                    .filter(each -> kafka.voters().contains(each) || isChangeable(each))
-                    .count()
-                > kafka.quorum.size() / 2;
-    kafka.isMajorityStarting =
-        () -> startsMajority && !scenario.events(Event.GateWaiting.class).isEmpty();
+    boolean startsVoters = Set.of("start", "install", "recover").contains(command.get(0));
+    kafka.isMajorityStarting = () -> startsVoters && canStartMajority() && isGateWaiting();
     scenario.run(operation(command));
     assertThat(kafka.violations).as("%s\n%s", command, journal()).isEmpty();
     List<Offer> offers = new ArrayList<>();
@@ -271,6 +265,18 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     }
     offers.removeIf(each -> each.advice() == null);
     return new Ending(command, scenario.exit(), offers, String.join("\n", problems));
+  }
+
+  /** This changes during a run: recover gives the empty voters a copy. */
+  private boolean canStartMajority() {
+    return kafka.quorum.stream()
+            .filter(each -> kafka.voters().contains(each) || isChangeable(each))
+            .count()
+        > kafka.quorum.size() / 2;
+  }
+
+  private boolean isGateWaiting() {
+    return !scenario.events(Event.GateWaiting.class).isEmpty();
   }
 
   private boolean isChangeable(SimulatedHost host) {

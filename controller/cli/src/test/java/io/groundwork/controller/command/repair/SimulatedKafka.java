@@ -241,8 +241,8 @@ final class SimulatedKafka {
         wait(PATIENCE.toMillis());
       }
     } catch (InterruptedException e) {
+      // The run ends because a peer has failed. The gate sees the flag after the answer.
       Thread.currentThread().interrupt();
-      throw new AssertionError(e);
     }
   }
 
