@@ -251,7 +251,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     scenario.limit = values(command, "--limit");
     scenario.only = values(command, "--only");
     boolean startsVoters = Set.of("start", "install", "recover").contains(command.get(0));
-    kafka.isMajorityStarting = () -> startsVoters && canStartMajority() && isGateWaiting();
+    kafka.isMajorityStarting = () -> startsVoters && canStartMajority() && hasGateWaited();
     scenario.run(operation(command));
     assertThat(kafka.violations).as("%s\n%s", command, journal()).isEmpty();
     List<Offer> offers = new ArrayList<>();
@@ -267,7 +267,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     return new Ending(command, scenario.exit(), offers, String.join("\n", problems));
   }
 
-  /** This changes during a run: recover gives the empty voters a copy. */
+  /** The answer changes during a run, because recover gives the empty voters a copy. */
   private boolean canStartMajority() {
     return kafka.quorum.stream()
             .filter(each -> kafka.voters().contains(each) || isChangeable(each))
@@ -275,7 +275,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
         > kafka.quorum.size() / 2;
   }
 
-  private boolean isGateWaiting() {
+  private boolean hasGateWaited() {
     return !scenario.events(Event.GateWaiting.class).isEmpty();
   }
 

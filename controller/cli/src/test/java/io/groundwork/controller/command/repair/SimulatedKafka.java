@@ -241,7 +241,7 @@ final class SimulatedKafka {
         wait(PATIENCE.toMillis());
       }
     } catch (InterruptedException e) {
-      // The run ends because a peer has failed. The gate sees the flag after the answer.
+      // A failed peer has ended the run. GatePoller notices the interrupt after the answer.
       Thread.currentThread().interrupt();
     }
   }
