@@ -10,6 +10,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ClusterReader;
+import io.groundwork.controller.engine.plan.UnknownIds;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -89,9 +90,6 @@ public final class RebalanceOperation implements Operation {
             "rebalance",
             "no host has the role kafka",
             "Move the partitions of other brokers with kafka-reassign-partitions.sh.")
-        : new InvalidInputException(
-            "rebalance",
-            "the id of a broker is neither in the inventory nor on its disk",
-            "Run install first.");
+        : new InvalidInputException("rebalance", UnknownIds.CAUSE, UnknownIds.NEXT);
   }
 }

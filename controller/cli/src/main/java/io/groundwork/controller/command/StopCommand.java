@@ -17,6 +17,7 @@ import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.gate.DamageSearch;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.UnknownIds;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -120,21 +121,19 @@ public final class StopCommand extends HostCommand {
     }
   }
 
-  /** A cluster with an unknown or contradictory id has no phases, so its services would run on. */
+  /** Without phases, a cluster's services would run on. */
   private static void requireKnownMembers(RunContext context, PlanContext hosts) {
     for (MemberComponent each : context.components(MemberComponent.class)) {
       String name = each.schema().name();
       boolean runs =
           hosts.hostsWith(name).stream()
               .anyMatch(host -> hosts.facts(host).isListening(name + ".service"));
-      if (runs && each.installedPhases(hosts).isEmpty()) {
+      if (runs && UnknownIds.affect(each, hosts)) {
         throw context.refuse(
             null,
             name + " runs, but cannot be stopped in order",
-            "a member of the cluster has no id, or its disk has another id than the inventory",
-            "Run 'groundwork check', which names the host, and correct that. Or run 'systemctl stop "
-                + name
-                + "' on its hosts.");
+            UnknownIds.CAUSE,
+            UnknownIds.NEXT + " Or run 'systemctl stop " + name + "' on its hosts.");
       }
     }
   }

@@ -11,6 +11,7 @@ import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageControl;
 import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ClusterReader;
+import io.groundwork.controller.engine.plan.UnknownIds;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
@@ -40,12 +41,7 @@ record ReplicaOperation(String host, String partition, boolean dryRun, UserConse
     PartitionMoveSteps steps =
         PartitionMoveSteps.of(hosts)
             .orElseThrow(
-                () ->
-                    context.refuse(
-                        host,
-                        "not replaced",
-                        "the id of a broker is neither in the inventory nor on its disk",
-                        "Run install first."));
+                () -> context.refuse(host, "not replaced", UnknownIds.CAUSE, UnknownIds.NEXT));
     ReplicaReplacement replacement =
         new ReplicaReplacement(
             new StageControl(context),

@@ -18,6 +18,7 @@ import io.groundwork.controller.engine.facts.ClusterReader;
 import io.groundwork.controller.engine.gate.GateRunner;
 import io.groundwork.controller.engine.gate.LiveCheckRunner;
 import io.groundwork.controller.engine.plan.ClusterPlan;
+import io.groundwork.controller.engine.plan.UnknownIds;
 import io.groundwork.controller.engine.review.ChangeReview;
 import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.ConfirmedChange;
@@ -250,8 +251,7 @@ public final class RemoveOperation implements Operation {
   static InvalidInputException unknown(String what) {
     return new InvalidInputException(
         what,
-        "an id is neither in the inventory nor on the host's disk",
-        "Set the id in the inventory, or run install first. A host whose data was deleted has"
-            + " already left its clusters: delete it from the inventory.");
+        UnknownIds.CAUSE,
+        "Set the id in the inventory; 'groundwork check' shows those on the disks. A host whose data was deleted has already left its clusters: delete it from the inventory.");
   }
 }

@@ -15,6 +15,7 @@ import io.groundwork.controller.engine.facts.DataDiskUsage;
 import io.groundwork.controller.engine.facts.HostDisks;
 import io.groundwork.controller.engine.gate.MemberHealth;
 import io.groundwork.controller.engine.plan.PhaseList;
+import io.groundwork.controller.engine.plan.UnknownIds;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
@@ -115,9 +116,7 @@ public final class StatusReader {
     return lines;
   }
 
-  /**
-   * A cluster with an unknown or contradictory id has no phases, and so no gate that could fail.
-   */
+  /** Without phases, a cluster has no gate that could fail. */
   private List<StatusLine> withoutIds() {
     List<StatusLine> lines = new ArrayList<>();
     boolean areAllRead =
@@ -127,13 +126,11 @@ public final class StatusReader {
       if (areAllRead
           && context.isSelected(each)
           && phases.stream().noneMatch(phase -> phase.component().equals(name))
-          && !planContext.hostsWith(name).isEmpty()
-          && each.installedPhases(planContext).isEmpty()) {
-        String text =
-            "its state is unknown: a member of the cluster has no id, or its disk has another id than the inventory";
+          && UnknownIds.affect(each, planContext)) {
+        String text = "its state is unknown: " + UnknownIds.CAUSE;
         lines.add(
             new StatusLine(name, null, StatusKind.MEMBERS, Level.ERROR, text)
-                .followedBy("Run 'groundwork check', which names the host."));
+                .followedBy(UnknownIds.NEXT));
       }
     }
     return lines;
