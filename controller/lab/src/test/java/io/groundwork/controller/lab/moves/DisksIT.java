@@ -80,7 +80,10 @@ class DisksIT {
     ClusterReplicas.killInstall(
         inventory, () -> !lab.asRoot("node2", "ls -d /data/*/*-future || true").isEmpty());
     assertThat(cluster.settings("alone"))
-        .containsExactly("1 replica.alter.log.dirs.io.max.bytes.per.second=100271");
+        .containsExactlyInAnyOrder(
+            "1 replica.alter.log.dirs.io.max.bytes.per.second=100271",
+            "1 cordoned.log.dirs=/var/lib/kafka",
+            "1 groundwork.cordon=null");
     run(0, "install");
 
     assertThat(cluster.directories(1)).containsOnlyKeys("/data/1", "/data/2");
