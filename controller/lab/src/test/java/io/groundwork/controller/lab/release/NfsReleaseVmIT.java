@@ -53,8 +53,10 @@ class NfsReleaseVmIT {
     lab.asRoot(NODE, "mount -t nfs4 -o soft " + address + ":/srv/share /mnt; echo 1 >/mnt/file");
     String before = lab.asRoot(NODE, SERVER);
 
-    assertThat(Groundwork.install(inventory).expectExit(0).changedResources()).isEmpty();
+    assertThat(Groundwork.install(inventory).expectExit(0).changedResources())
+        .allMatch(resource -> resource.contains("groundwork-hosts"));
 
+    assertThat(Groundwork.install(inventory).expectExit(0).changedResources()).isEmpty();
     ConnectWorkers.run(inventory, "status").expectExit(0);
     assertThat(lab.asRoot(NODE, SERVER)).isEqualTo(before);
     assertThat(lab.asRoot(NODE, "echo 2 >>/mnt/file; cat /srv/share/file")).isEqualTo("1\n2");
