@@ -121,7 +121,7 @@ public final class StopCommand extends HostCommand {
     }
   }
 
-  /** Without phases, a cluster's services would run on. */
+  /** A cluster with unknown ids has no phases, so its services would run on. */
   private static void requireKnownMembers(RunContext context, PlanContext hosts) {
     for (MemberComponent each : context.components(MemberComponent.class)) {
       String name = each.schema().name();

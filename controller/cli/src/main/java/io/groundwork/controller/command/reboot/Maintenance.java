@@ -73,7 +73,6 @@ public record Maintenance(RunContext context, ClusterServices services, Set<Stri
     services.phases().forEach(phase -> lost.add(phase.component()));
     now.phases().forEach(phase -> lost.remove(phase.component()));
     if (!lost.isEmpty()) {
-
       throw context.refuse(
           null,
           String.join(", ", lost) + " not started on " + String.join(", ", hosts),

@@ -116,7 +116,7 @@ public final class StatusReader {
     return lines;
   }
 
-  /** Without phases, a cluster has no gate that could fail. */
+  /** A cluster with unknown ids has no phases, and so no gate that could fail. */
   private List<StatusLine> withoutIds() {
     List<StatusLine> lines = new ArrayList<>();
     boolean areAllRead =
