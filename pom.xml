@@ -27,32 +27,31 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <sshj.version>0.41.2</sshj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-text.version>1.15.0</commons-text.version>
-    <netty.version>4.1.138.Final</netty.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <!-- Those that ZooKeeper names for its server. -->
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <!-- Only ZooKeeper uses these, and is built for these lines of them. -->
+    <netty.version>4.1.142.Final</netty.version>
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
     <kafka.version>4.4.0</kafka.version>
     <!-- The one in Kafka's tarball. -->
     <jose4j.version>0.9.6</jose4j.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <jte.version>3.2.4</jte.version>
-    <jte-plugin.version>3.2.3</jte-plugin.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jte.version>3.2.5</jte.version>
     <auto-service.version>1.1.1</auto-service.version>
     <jspecify.version>1.0.1</jspecify.version>
     <commonmark.version>0.33.0</commonmark.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <ascii-table.version>1.12.1</ascii-table.version>
+    <ascii-table.version>1.13.0</ascii-table.version>
     <!-- Tests on real hosts: those of the main job run in every build, the others with -Dsuite=NAME or -Pfull. -->
     <!-- What is configured wins over -DskipTests, so that must be asked for here. -->
     <skipTests>false</skipTests>
@@ -67,17 +66,16 @@
 
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- The last one that prints nothing but results: later ones address whoever reads the log. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <mina-sshd.version>2.16.0</mina-sshd.version>
+    <mina-sshd.version>2.21.0</mina-sshd.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <archunit.version>1.5.0</archunit.version>
-    <!-- The last Error Prone that runs on JDK 17; 2.43 and later want 21. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <archunit.version>1.5.1</archunit.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -205,7 +203,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
     </dependencies>
@@ -299,12 +297,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>gg.jte</groupId>
           <artifactId>jte-maven-plugin</artifactId>
-          <version>${jte-plugin.version}</version>
+          <version>${jte.version}</version>
           <configuration>
             <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
             <targetDirectory>${project.build.directory}/jte</targetDirectory>
@@ -321,7 +319,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${it.groups}</groups>
             <excludedGroups>${it.excludedGroups}</excludedGroups>
@@ -333,15 +331,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.6.3,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
               </rules>
             </configuration>
           </execution>
@@ -370,7 +368,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -390,7 +388,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <skipTests>${surefire.skip}</skipTests>
           <forkCount>2</forkCount>
@@ -512,7 +510,7 @@
       <!-- A warning fails the build. Later JDKs add warnings of their own, which must not keep a user from building. -->
       <id>no-warnings</id>
       <activation>
-        <jdk>[17,18)</jdk>
+        <jdk>[25,26)</jdk>
       </activation>
       <properties>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
@@ -542,7 +540,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.4.0</version>
+            <version>2.11.0</version>
             <executions>
               <execution>
                 <id>bundled-licenses</id>
@@ -562,7 +560,7 @@
             <!-- target/groundwork.cdx.json: the components of all modules that a release contains. -->
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <inherited>false</inherited>
             <executions>
               <execution>

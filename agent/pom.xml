@@ -8,6 +8,11 @@
   </parent>
   <artifactId>groundwork-agent</artifactId>
   <name>Groundwork agent</name>
+  <properties>
+    <!-- Where Groundwork's own JDK does not fit a host, the agent runs on the inventory's. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.apache.commons</groupId>

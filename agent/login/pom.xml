@@ -12,7 +12,7 @@
   <properties>
     <!-- It runs in the brokers, and Kafka 3 runs on Java 8. -->
     <maven.compiler.release>8</maven.compiler.release>
-    <maven.compiler.testRelease>17</maven.compiler.testRelease>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- Other bytes in the jar restart every broker that uses it, so this date does not follow the project's. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
@@ -49,6 +49,16 @@
   <build>
     <finalName>groundwork-login</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- The compiler calls release 8 obsolete. -->
+            <arg>-Xlint:-options</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- Nothing in the jar may depend on Groundwork's version, or on the machine that builds it. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -9,6 +9,11 @@
   </parent>
   <artifactId>groundwork-probe</artifactId>
   <name>Groundwork probe</name>
+  <properties>
+    <!-- Where Groundwork's own JDK does not fit a host, the probe runs on the inventory's. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.groundwork</groupId>
@@ -33,15 +38,6 @@
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <!-- Native libraries. The client uses the JDK's sockets and its TLS instead. -->
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-epoll</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>commons-io</groupId>
           <artifactId>*</artifactId>
@@ -51,6 +47,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- ZooKeeper's client encrypts only through Netty, here with the JDK's sockets and its TLS. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
     </dependency>
     <!-- ZooKeeper's client asks it whether the native library is there. -->
     <dependency>

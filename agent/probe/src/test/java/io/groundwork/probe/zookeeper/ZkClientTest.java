@@ -6,7 +6,7 @@ import io.groundwork.agent.query.EnsembleIdentity;
 import io.netty.buffer.ByteBufAllocator;
 import javax.net.ssl.SSLEngine;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.ClientX509Util;
+import org.apache.zookeeper.common.ClientNettyX509Util;
 import org.junit.jupiter.api.Test;
 
 class ZkClientTest {
@@ -17,7 +17,7 @@ class ZkClientTest {
     config.setProperty("zookeeper.ssl.keyStore.location", "");
     config.setProperty("zookeeper.ssl.trustStore.location", "");
 
-    try (ClientX509Util tls = new ClientX509Util()) {
+    try (ClientNettyX509Util tls = new ClientNettyX509Util()) {
       SSLEngine engine =
           tls.createNettySslContextForClient(config).newEngine(ByteBufAllocator.DEFAULT);
 
