@@ -13,5 +13,5 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: "17", cache: maven}
-      - run: mvn verify
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: ./mvnw verify

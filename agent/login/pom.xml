@@ -13,8 +13,6 @@
     <!-- It runs in the brokers, and Kafka 3 runs on Java 8. -->
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <!-- Other bytes in the jar restart every broker that uses it, so this date does not follow the project's. -->
-    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
   <dependencies>
     <!-- Kafka's own tarball has all of them. -->

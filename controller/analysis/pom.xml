@@ -16,6 +16,8 @@
   </description>
   <properties>
     <sources>${project.basedir}/../..</sources>
+    <main.checks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.groundwork -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF</main.checks>
+    <main.lint>-Xlint:all,-processing,-serial,-classfile,-options,-path</main.lint>
   </properties>
   <!-- The libraries that these sources import. -->
   <dependencies>
@@ -87,19 +89,34 @@
         </configuration>
         <executions>
           <execution>
+            <!-- What runs on the hosts must get no advice that only a later Java can follow. -->
+            <id>hosts</id>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <skipMain>${analysis.skip}</skipMain>
+              <release>17</release>
+              <compilerArgs combine.children="append">
+                <arg>${main.checks}</arg>
+                <arg>${main.lint}</arg>
+              </compilerArgs>
+              <compileSourceRoots>
+                <root>${sources}/agent/src/main/java</root>
+                <root>${sources}/agent/login/src/main/java</root>
+                <root>${sources}/agent/probe/src/main/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
             <id>main</id>
             <goals><goal>compile</goal></goals>
             <configuration>
               <skipMain>${analysis.skip}</skipMain>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.groundwork -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF</arg>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
+                <arg>${main.checks}</arg>
+                <arg>${main.lint}</arg>
               </compilerArgs>
               <compileSourceRoots>
                 <root>${sources}/inventory/src/main/java</root>
-                <root>${sources}/agent/src/main/java</root>
-                <root>${sources}/agent/login/src/main/java</root>
-                <root>${sources}/agent/probe/src/main/java</root>
                 <root>${sources}/controller/core/src/main/java</root>
                 <root>${sources}/controller/kafka/src/main/java</root>
                 <root>${sources}/controller/connect/src/main/java</root>
@@ -115,7 +132,7 @@
             <configuration>
               <skip>${analysis.skip}</skip>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:InlineFormatString:OFF</arg>
               </compilerArgs>
               <compileSourceRoots>
                 <root>${sources}/inventory/src/test/java</root>

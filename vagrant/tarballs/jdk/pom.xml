@@ -8,7 +8,7 @@
   </parent>
   <artifactId>jdk-tarball</artifactId>
   <packaging>pom</packaging>
-  <name>The lab's JDK tarball, from the JDK that runs the build</name>
+  <name>The lab's JDK tarball</name>
 
   <build>
     <plugins>

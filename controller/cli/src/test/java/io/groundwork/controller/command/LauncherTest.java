@@ -32,8 +32,8 @@ class LauncherTest {
     Files.copy(
         Files.exists(launcher) ? launcher : sources.resolveSibling("groundwork"),
         directory.resolve("groundwork"));
-    put("jdk/release", "JAVA_VERSION=\"17.0.1\"\n");
-    put("controller/target/dist/groundwork-17_0_1.jsa", "");
+    put("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
+    put("controller/target/dist/groundwork-25_0_1.jsa", "");
     put("controller/target/dist/lib/groundwork.jar", "");
     for (String program : List.of("java", "javac", "jlink")) {
       Path file = put("jdk/bin/" + program, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
@@ -77,7 +77,7 @@ class LauncherTest {
   void anInstalledReleaseRunsOnItsOwnRuntime() throws IOException, InterruptedException {
     put("usr/lib/groundwork/lib/groundwork.jar", "");
     put("usr/lib/groundwork/groundwork.jsa", "");
-    put("usr/lib/groundwork/runtime/release", "JAVA_VERSION=\"17.0.1\"\n");
+    put("usr/lib/groundwork/runtime/release", "JAVA_VERSION=\"25.0.1\"\n");
     Path java = put("usr/lib/groundwork/runtime/bin/java", "#!/bin/sh\necho own \"$@\"\n");
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
     Path installed = directory.resolve("usr/lib/groundwork/groundwork");
@@ -94,7 +94,7 @@ class LauncherTest {
   @Test
   void onMacOsAReleaseRunsOnTheInstalledJdk() throws IOException, InterruptedException {
     put("lib/groundwork.jar", "");
-    put("runtime/release", "JAVA_VERSION=\"17.0.1\"\n");
+    put("runtime/release", "JAVA_VERSION=\"25.0.1\"\n");
     Path java = put("runtime/bin/java", "#!/bin/sh\nexit 126\n");
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
     String launcher = directory.resolve("groundwork").toString();
@@ -103,10 +103,9 @@ class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({
-    "echo Apache Maven 3.6.3 Red Hat, installed",
     "echo Apache Maven 3.10.0, installed",
     "echo Apache Maven 4.0.0, installed",
-    "echo Apache Maven 3.5.4 Red Hat, wrapper",
+    "echo Apache Maven 3.9.9 Red Hat, wrapper",
     "exit 127, wrapper"
   })
   void theWrapperBuildsUnlessMavenIsNewEnough(String version, String builder) throws Exception {

@@ -188,7 +188,7 @@ public final class HostRuntimes implements RuntimeProvider {
       return own(jdk.version(), JdkPrograms.requirements(ownJdk), () -> linkOwn(jdk));
     } catch (IOException e) {
       throw new RuntimeBuildException(
-          ownJdk + " cannot be read: " + e, "Run Groundwork with a complete JDK (17 or later).");
+          ownJdk + " cannot be read: " + e, "Run Groundwork with a complete JDK (25 or later).");
     }
   }
 

@@ -205,9 +205,7 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
 
   /** Returns a class path with Groundwork's classes, if the broker needs them. */
   public String classPath(String others) {
-    return listeners().isEmpty()
-        ? others
-        : others + ":" + LoginJar.of(planContext.inventory()).file().path();
+    return listeners().isEmpty() ? others : others + ":" + LoginJar.PATH;
   }
 
   String keysFile() {

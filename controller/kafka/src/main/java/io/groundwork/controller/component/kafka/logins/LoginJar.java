@@ -1,7 +1,6 @@
 package io.groundwork.controller.component.kafka.logins;
 
 import io.groundwork.agent.resource.BinaryFile;
-import io.groundwork.controller.component.HexDigest;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,16 +9,18 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.function.Function;
 
-/**
- * Groundwork's classes for brokers. The file is named after its digest, so that only other bytes
- * restart a broker.
- */
+/** Groundwork's classes for brokers. */
 record LoginJar(BinaryFile file) {
   static final String DIRECTORY = "/opt/groundwork-login";
   static final String PRINCIPAL_BUILDER = "io.groundwork.login.OutsidePrincipalBuilder";
   static final String TOKEN_VALIDATOR = "io.groundwork.login.TokenValidator";
 
-  private static final int SHORT = 12;
+  /**
+   * Another name restarts the brokers. It changes with the sources only: each version of the
+   * compiler makes other bytes of them, and a broker keeps reading the file that it has opened.
+   */
+  static final String PATH = DIRECTORY + "/71edf3bb5585.jar";
+
   private static final Function<Inventory, LoginJar> READ = LoginJar::read;
 
   static LoginJar of(Inventory inventory) {
@@ -31,9 +32,8 @@ record LoginJar(BinaryFile file) {
     Path jar = Path.of(System.getProperty("groundwork.home", ""), "agent", "groundwork-login.jar");
     try {
       byte[] bytes = Files.readAllBytes(jar);
-      String path = DIRECTORY + "/" + HexDigest.sha256(bytes).substring(0, SHORT) + ".jar";
       return new LoginJar(
-          new BinaryFile(path, Base64.getEncoder().encodeToString(bytes), "root", "0644"));
+          new BinaryFile(PATH, Base64.getEncoder().encodeToString(bytes), "root", "0644"));
     } catch (IOException e) {
       throw new UncheckedIOException(jar + " cannot be read; install Groundwork again", e);
     }

@@ -69,7 +69,7 @@ class BrokerLoginsTest {
         .noneMatch(line -> line.startsWith("principal.builder.class"));
     assertThat(cluster.resource(Unit.class, "kafka", "node1").content())
         .contains(
-            "-Djava.security.krb5.conf=/etc/kafka/logins/krb5.conf", ":/opt/groundwork-login/");
+            "-Djava.security.krb5.conf=/etc/kafka/logins/krb5.conf", ":/opt/groundwork-login/71edf3bb5585.jar");
     assertThat(file(cluster, "/etc/kafka/logins/users.properties").lines().skip(1))
         .containsExactly(
             "company-certificate.billing=CN=billing",
@@ -105,17 +105,17 @@ class BrokerLoginsTest {
   }
 
   @Test
-  void usersAndKeytabsRestartNoBrokerButAnotherJarDoes() throws IOException {
+  void usersKeytabsAndTheJarOfAnotherCompilerRestartNoBroker() throws IOException {
     PlanContextBuilder cluster = company.running();
     List<Object> before = inputs(cluster);
 
     company.writeKeytab("node1", "kafka/node1.example.com@EXAMPLE.COM", 17);
     assertThat(inputs(cluster.set(SECURITY + "/users/audit", "{login: oauth}"))).isEqualTo(before);
     assertThat(cluster.resource(Service.class, "kafka", "node1").inputs())
-        .noneMatch(path -> path.contains("/logins/"));
+        .noneMatch(path -> path.contains("/logins/") || path.endsWith(".jar"));
 
-    Files.writeString(company.file("agent/groundwork-login.jar"), "a later jar");
-    assertThat(inputs(cluster.remove(SECURITY + "/users/audit"))).isNotEqualTo(before);
+    Files.writeString(company.file("agent/groundwork-login.jar"), "other bytes");
+    assertThat(inputs(cluster.remove(SECURITY + "/users/audit"))).isEqualTo(before);
   }
 
   @Test
