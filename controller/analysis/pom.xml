@@ -16,7 +16,9 @@
   </description>
   <properties>
     <sources>${project.basedir}/../..</sources>
-    <main.checks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.groundwork -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF</main.checks>
+    <!-- Long templates are constants here, and a method may return List.of() early. -->
+    <unused.checks>-Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</unused.checks>
+    <main.checks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.groundwork -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF ${unused.checks}</main.checks>
     <main.lint>-Xlint:all,-processing,-serial,-classfile,-options,-path</main.lint>
   </properties>
   <!-- The libraries that these sources import. -->
@@ -132,7 +134,7 @@
             <configuration>
               <skip>${analysis.skip}</skip>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:InlineFormatString:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF ${unused.checks}</arg>
               </compilerArgs>
               <compileSourceRoots>
                 <root>${sources}/inventory/src/test/java</root>

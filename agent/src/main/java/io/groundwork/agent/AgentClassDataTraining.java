@@ -111,8 +111,8 @@ final class AgentClassDataTraining {
   }
 
   private static boolean isLast(Frame<Reply> frame) {
-    return !(frame instanceof Frame.Control<Reply>)
-        || !(((Frame.Control<Reply>) frame).message() instanceof Reply.Observed);
+    return !(frame instanceof Frame.Control<Reply> control)
+        || !(control.message() instanceof Reply.Observed);
   }
 
   private AgentClassDataTraining() {}

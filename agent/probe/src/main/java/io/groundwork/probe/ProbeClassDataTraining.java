@@ -103,10 +103,10 @@ final class ProbeClassDataTraining {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new FrameWriter<>(bytes, type).send(1, message);
     Frame<M> frame = new FrameReader<>(new ByteArrayInputStream(bytes.toByteArray()), type).next();
-    if (!(frame instanceof Frame.Control<M>)) {
+    if (!(frame instanceof Frame.Control<M> control)) {
       throw new IOException("a message did not come back");
     }
-    return ((Frame.Control<M>) frame).message();
+    return control.message();
   }
 
   private ProbeClassDataTraining() {}

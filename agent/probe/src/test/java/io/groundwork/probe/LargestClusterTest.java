@@ -178,29 +178,28 @@ class LargestClusterTest {
     }
 
     private static String summary(Answer answer) {
-      if (answer instanceof Answer.Partitions partitions) {
-        return "counted " + sum(partitions.counts(), Answer.PartitionCount::partitionCount);
-      } else if (answer instanceof ConsumerGroups groups) {
-        return "lag " + sum(groups.behind().first(), ConsumerGroups.Group::lag);
-      } else if (answer instanceof Answer.OfflineDirectories directories) {
-        return "directories " + directories.byBroker().size();
-      } else if (answer instanceof Answer.Layout layout) {
-        return "located " + sum(layout.partitions(), each -> each.bytes().contains(0L) ? 0 : 1);
-      } else if (answer instanceof Answer.AssignedPartitions assigned) {
-        return "assigned " + assigned.partitions().size();
-      } else if (answer instanceof TopicAnswer.Topics topics) {
-        return "described " + sum(topics.byName().values(), each -> each.partitions().size());
-      } else if (answer instanceof TopicAnswer.Contents contents) {
-        return "measured "
-            + sum(
-                contents.byName().values(),
-                topic -> sum(topic.readers(), each -> each.committed().size()));
-      } else if (answer instanceof MigrationAnswer.Names names) {
-        return "named " + names.partitions();
-      } else if (answer instanceof MigrationAnswer.OffsetPage page) {
-        return "offsets " + sum(page.groups(), MigrationAnswer.GroupOffsets::count);
-      }
-      return ((Answer.Text) answer).text();
+      return switch (answer) {
+        case Answer.Partitions partitions ->
+            "counted " + sum(partitions.counts(), Answer.PartitionCount::partitionCount);
+        case ConsumerGroups groups ->
+            "lag " + sum(groups.behind().first(), ConsumerGroups.Group::lag);
+        case Answer.OfflineDirectories directories ->
+            "directories " + directories.byBroker().size();
+        case Answer.Layout layout ->
+            "located " + sum(layout.partitions(), each -> each.bytes().contains(0L) ? 0 : 1);
+        case Answer.AssignedPartitions assigned -> "assigned " + assigned.partitions().size();
+        case TopicAnswer.Topics topics ->
+            "described " + sum(topics.byName().values(), each -> each.partitions().size());
+        case TopicAnswer.Contents contents ->
+            "measured "
+                + sum(
+                    contents.byName().values(),
+                    topic -> sum(topic.readers(), each -> each.committed().size()));
+        case MigrationAnswer.Names names -> "named " + names.partitions();
+        case MigrationAnswer.OffsetPage page ->
+            "offsets " + sum(page.groups(), MigrationAnswer.GroupOffsets::count);
+        default -> ((Answer.Text) answer).text();
+      };
     }
 
     private static <T> long sum(Collection<T> all, ToLongFunction<T> value) {

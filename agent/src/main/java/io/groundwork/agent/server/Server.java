@@ -88,8 +88,8 @@ public final class Server {
   }
 
   private void take(Frame<Request> frame) throws IOException {
-    if (frame instanceof Frame.Chunk<Request>) {
-      incomingArchives.chunk(frame.id(), ((Frame.Chunk<Request>) frame).bytes());
+    if (frame instanceof Frame.Chunk<Request> chunk) {
+      incomingArchives.chunk(frame.id(), chunk.bytes());
       return;
     }
     Request request = ((Frame.Control<Request>) frame).message();

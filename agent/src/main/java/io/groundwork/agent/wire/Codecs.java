@@ -26,8 +26,8 @@ final class Codecs {
   }
 
   static Codec of(Type type) {
-    if (type instanceof Class<?>) {
-      return of((Class<?>) type);
+    if (type instanceof Class<?> c) {
+      return of(c);
     }
     if (type instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();

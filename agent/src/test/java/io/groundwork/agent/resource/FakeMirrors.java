@@ -38,30 +38,33 @@ final class FakeMirrors {
   }
 
   Answer answer(MirrorQuery<?> query) {
-    if (query instanceof MirrorQuery.ReadSource) {
-      return isSourceGone
-          ? new MirrorAnswer.Silence("no broker answers", false)
-          : new MirrorAnswer.Source(sourceId, Map.copyOf(topicIds), mirrorsOfSource);
-    } else if (query instanceof MirrorQuery.ReadTarget read) {
-      MirrorRecord own = records.get(read.selection().name());
-      List<String> foreign =
-          topicsWithMessages.stream()
-              .filter(
-                  topic ->
-                      read.selection().writes(topic)
-                          && (own == null || !own.selection().writes(topic)))
-              .toList();
-      return new MirrorAnswer.Target("target-id", Map.copyOf(records), NameSample.of(foreign));
-    } else if (query instanceof MirrorQuery.StoreRecord store) {
-      records.put(
-          store.name(),
-          MirrorRecord.parse(store.name(), Objects.requireNonNull(store.stored()).text()));
-    } else if (query instanceof MirrorQuery.PackAdmin) {
-      return new Answer.Text("UEs=");
-    } else if (query instanceof MirrorQuery.LiftBlock lift) {
-      blocks.removeIf(block -> block.name().equals(lift.name()));
-    } else {
-      return new MirrorAnswer.Blocks(List.copyOf(blocks));
+    switch (query) {
+      case MirrorQuery.ReadSource _ -> {
+        return isSourceGone
+            ? new MirrorAnswer.Silence("no broker answers", false)
+            : new MirrorAnswer.Source(sourceId, Map.copyOf(topicIds), mirrorsOfSource);
+      }
+      case MirrorQuery.ReadTarget read -> {
+        MirrorRecord own = records.get(read.selection().name());
+        List<String> foreign =
+            topicsWithMessages.stream()
+                .filter(topic ->
+                    read.selection().writes(topic)
+                        && (own == null || !own.selection().writes(topic)))
+                .toList();
+        return new MirrorAnswer.Target("target-id", Map.copyOf(records), NameSample.of(foreign));
+      }
+      case MirrorQuery.StoreRecord store ->
+          records.put(
+              store.name(),
+              MirrorRecord.parse(store.name(), Objects.requireNonNull(store.stored()).text()));
+      case MirrorQuery.PackAdmin _ -> {
+        return new Answer.Text("UEs=");
+      }
+      case MirrorQuery.LiftBlock lift -> blocks.removeIf(block -> block.name().equals(lift.name()));
+      default -> {
+        return new MirrorAnswer.Blocks(List.copyOf(blocks));
+      }
     }
     return new Answer.Text("done");
   }

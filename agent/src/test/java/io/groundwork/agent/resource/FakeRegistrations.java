@@ -40,21 +40,22 @@ final class FakeRegistrations {
   int killedAt = -1;
 
   Answer answer(NodeQuery<?> query) {
-    if (query instanceof KafkaQuery.ClusterSettings) {
-      return new ClusterAnswer.Settings(Map.of(METADATA, "" + level));
-    } else if (query instanceof RegistrationQuery.Read) {
-      Map<Integer, Map<String, Integer>> supported = new TreeMap<>();
-      controllers.forEach((id, most) -> supported.put(id, Map.of(METADATA, most)));
-      return isLogReadable
-          ? new ClusterAnswer.Registrations(level, List.copyOf(brokers), supported, Map.of())
-          : new Answer.Failure("Input/output error", false);
-    } else if (query instanceof KafkaQuery.StaticQuorum) {
-      return new Answer.Quorum(3000, members(voters), members(running));
-    } else if (query instanceof KafkaQuery.Assignments) {
-      var partition = new PartitionReplicas("orders", 0, List.copyOf(withReplicas), List.of(0));
-      return new Answer.AssignedPartitions(List.copyOf(running), List.of(partition));
-    }
-    return killedAt-- == 0 ? new Answer.Failure("killed", true) : change(query);
+    return switch (query) {
+      case KafkaQuery.ClusterSettings _ -> new ClusterAnswer.Settings(Map.of(METADATA, "" + level));
+      case RegistrationQuery.Read _ -> {
+        Map<Integer, Map<String, Integer>> supported = new TreeMap<>();
+        controllers.forEach((id, most) -> supported.put(id, Map.of(METADATA, most)));
+        yield isLogReadable
+            ? new ClusterAnswer.Registrations(level, List.copyOf(brokers), supported, Map.of())
+            : new Answer.Failure("Input/output error", false);
+      }
+      case KafkaQuery.StaticQuorum _ -> new Answer.Quorum(3000, members(voters), members(running));
+      case KafkaQuery.Assignments _ -> {
+        var partition = new PartitionReplicas("orders", 0, List.copyOf(withReplicas), List.of(0));
+        yield new Answer.AssignedPartitions(List.copyOf(running), List.of(partition));
+      }
+      default -> killedAt-- == 0 ? new Answer.Failure("killed", true) : change(query);
+    };
   }
 
   private Answer change(NodeQuery<?> query) {

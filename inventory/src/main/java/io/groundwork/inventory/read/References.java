@@ -63,6 +63,6 @@ record References(
       }
       block = entry.value();
     }
-    YamlNode unused = interpolation.fill(block);
+    var _ = interpolation.fill(block);
   }
 }

@@ -14,28 +14,23 @@ final class TypeText {
   }
 
   private static String of(SettingType type, SettingField field) {
-    if (type instanceof SettingType.ListValue list) {
-      return "list of " + of(list.item(), field);
-    } else if (type instanceof SettingType.MapValue map) {
-      return "map of " + of(map.value(), field);
-    } else if (type instanceof SettingType.Choice choice) {
-      return String.join(" / ", choice.words());
-    } else if (type instanceof SettingType.Parsed parsed) {
-      return format(parsed.type());
-    } else if (type instanceof SettingType.IntegerValue) {
-      return (field.form() == Form.SECONDS ? "seconds" : "integer") + range(field);
-    } else if (type instanceof SettingType.BooleanValue) {
-      return "true / false";
-    } else if (type instanceof SettingType.Nested) {
-      return "block";
-    } else if (type instanceof SettingType.Untyped) {
-      return "any YAML";
-    }
-    return switch (field.form()) {
-      case SHA512 -> "128 hex digits";
-      case SHA256 -> "64 hex digits";
-      case DIRECTORY -> "path";
-      case PLAIN, PROPERTIES, SECONDS -> "text";
+    return switch (type) {
+      case SettingType.ListValue list -> "list of " + of(list.item(), field);
+      case SettingType.MapValue map -> "map of " + of(map.value(), field);
+      case SettingType.Choice choice -> String.join(" / ", choice.words());
+      case SettingType.Parsed parsed -> format(parsed.type());
+      case SettingType.IntegerValue _ ->
+          (field.form() == Form.SECONDS ? "seconds" : "integer") + range(field);
+      case SettingType.BooleanValue _ -> "true / false";
+      case SettingType.Nested _ -> "block";
+      case SettingType.Untyped _ -> "any YAML";
+      default ->
+          switch (field.form()) {
+            case SHA512 -> "128 hex digits";
+            case SHA256 -> "64 hex digits";
+            case DIRECTORY -> "path";
+            case PLAIN, PROPERTIES, SECONDS -> "text";
+          };
     };
   }
 

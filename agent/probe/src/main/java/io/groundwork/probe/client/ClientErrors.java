@@ -22,7 +22,7 @@ public final class ClientErrors {
     Throwable root = root(error);
     String message = root.getMessage();
     String text = message == null || isPlain(root) ? root.toString() : message;
-    boolean carried = root != error && !(error instanceof ExecutionException);
+    boolean carried = !root.equals(error) && !(error instanceof ExecutionException);
     return carried ? error.getMessage() + ": " + text : text;
   }
 

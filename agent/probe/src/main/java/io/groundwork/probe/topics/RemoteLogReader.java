@@ -89,7 +89,7 @@ public final class RemoteLogReader {
             .flatMap(directory -> directory.replicaInfos().keySet().stream())
             .distinct()
             .sorted(
-                Comparator.comparing(TopicPartition::partition)
+                Comparator.comparingInt(TopicPartition::partition)
                     .thenComparing(TopicPartition::topic))
             .toList();
     var config = new AdminClientConfig(KafkaClientProperties.admin(query.brokers(), deadline));

@@ -68,7 +68,7 @@ class ClusterSettingsTest {
 
   @Test
   void defaultsAreSetBeforeTheFeaturesAreRaised() throws Exception {
-    Answer unused = change(Map.of("metadata.version", "33"), Map.of(MINIMUM, "2"));
+    var _ = change(Map.of("metadata.version", "33"), Map.of(MINIMUM, "2"));
     assertThat(cluster.changes)
         .containsExactly("set " + MINIMUM + "=2", "UPGRADE metadata.version to 33");
   }
@@ -77,7 +77,7 @@ class ClusterSettingsTest {
   void oldMetadataAreRaisedFirstSoThatBrokersRegisterAgain() throws Exception {
     cluster.features.put("metadata.version", (short) 11);
     cluster.unsupportedAnswers = 2;
-    Answer unused = change(Map.of("metadata.version", "33", "group.version", "1"), Map.of());
+    var _ = change(Map.of("metadata.version", "33", "group.version", "1"), Map.of());
     assertThat(cluster.changes)
         .containsExactly("UPGRADE metadata.version to 33", "UPGRADE group.version to 1");
   }
@@ -95,7 +95,7 @@ class ClusterSettingsTest {
   @Test
   void onlyFeaturesWithAnotherLevelAreChanged() throws Exception {
     cluster.features.put("share.version", (short) 1);
-    Answer unused =
+    var _ =
         change(
             Map.of("metadata.version", "29", "share.version", "0", "streams.version", "0"),
             Map.of());

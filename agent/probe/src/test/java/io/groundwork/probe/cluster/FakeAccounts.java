@@ -89,7 +89,7 @@ final class FakeAccounts {
   }
 
   void install(KafkaAccounts accounts) throws Exception {
-    Answer unused =
+    Answer _ =
         changes()
             .change(
                 new KafkaQuery.ChangeAccounts(
@@ -101,7 +101,7 @@ final class FakeAccounts {
   }
 
   void clearForNewUsers(KafkaAccounts accounts) throws Exception {
-    Answer unused = changes().clearForNewUsers(accounts.review(this::ask).wanted());
+    Answer _ = changes().clearForNewUsers(accounts.review(this::ask).wanted());
   }
 
   /** Grants ACLs without a record, as an operator or an earlier release does. */
@@ -139,9 +139,8 @@ final class FakeAccounts {
   private Set<String> withoutPlaceholder(Set<String> users) {
     return users.stream()
         .filter(user -> !user.equals(PlaceholderUser.NAME))
-        .filter(
-            user ->
-                !Set.copyOf(passwords.getOrDefault(user, Map.of()).values()).equals(Set.of(4099)))
+        .filter(user ->
+            !Set.copyOf(passwords.getOrDefault(user, Map.of()).values()).equals(Set.of(4099)))
         .collect(Collectors.toSet());
   }
 
@@ -236,21 +235,16 @@ final class FakeAccounts {
 
   private Object describeUsers() {
     var data = new DescribeUserScramCredentialsResponseData();
-    passwords.forEach(
-        (user, kinds) -> {
-          List<CredentialInfo> infos = new ArrayList<>();
-          kinds.forEach(
-              (mechanism, iterations) ->
-                  infos.add(
-                      new CredentialInfo()
-                          .setMechanism(mechanism.type())
-                          .setIterations(iterations)));
-          data.results()
-              .add(
-                  new DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult()
-                      .setUser(user)
-                      .setCredentialInfos(infos));
-        });
+    passwords.forEach((user, kinds) -> {
+      List<CredentialInfo> infos = new ArrayList<>();
+      kinds.forEach((mechanism, iterations) ->
+          infos.add(new CredentialInfo().setMechanism(mechanism.type()).setIterations(iterations)));
+      data.results()
+          .add(
+              new DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult()
+                  .setUser(user)
+                  .setCredentialInfos(infos));
+    });
     return FakeAdmin.create(
         DescribeUserScramCredentialsResult.class, KafkaFuture.completedFuture(data));
   }

@@ -64,7 +64,7 @@ class TokenLoginsTest {
   private static Answer forge(Predicate<String> accepts) throws Exception {
     try (ServerSocket broker =
         tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      CompletableFuture<Void> unused =
+      CompletableFuture<Void> _ =
           CompletableFuture.runAsync(
               () -> serve(broker, accepts), work -> new Thread(work).start());
       SaslListener listener =

@@ -196,11 +196,11 @@ final class FakeCluster {
 
   private Object admin(Method method, Object[] arguments) throws ReflectiveOperationException {
     Map<Object, KafkaFuture<?>> answers = new HashMap<>();
-    switch (method.getName()) {
+    return switch (method.getName()) {
       case "listOffsets" -> {
         ((Map<?, ?>) arguments[0])
             .forEach((each, which) -> answers.put(each, offset((TopicPartition) each, which)));
-        return FakeAdmin.create(ListOffsetsResult.class, answers);
+        yield FakeAdmin.create(ListOffsetsResult.class, answers);
       }
       case "describeTopics" -> {
         answers.putAll(
@@ -208,14 +208,14 @@ final class FakeCluster {
         KafkaFutureImpl<Object> denied = new KafkaFutureImpl<>();
         denied.completeExceptionally(new TopicAuthorizationException("denied"));
         hidden.forEach(topic -> answers.replace(topic, denied));
-        return FakeAdmin.create(DescribeTopicsResult.class, null, answers);
+        yield FakeAdmin.create(DescribeTopicsResult.class, null, answers);
       }
       case "listGroups" -> {
         List<GroupListing> all =
             groups.keySet().stream()
                 .map(name -> new GroupListing(name, Optional.empty(), "", Optional.empty()))
                 .toList();
-        return FakeAdmin.create(ListGroupsResult.class, KafkaFuture.completedFuture(all));
+        yield FakeAdmin.create(ListGroupsResult.class, KafkaFuture.completedFuture(all));
       }
       case "listConsumerGroupOffsets" -> {
         for (Object group : ((Map<?, ?>) arguments[0]).keySet()) {
@@ -223,12 +223,10 @@ final class FakeCluster {
               CoordinatorKey.byGroupId((String) group),
               KafkaFuture.completedFuture(groups.getOrDefault((String) group, Map.of())));
         }
-        return FakeAdmin.create(ListConsumerGroupOffsetsResult.class, answers);
+        yield FakeAdmin.create(ListConsumerGroupOffsetsResult.class, answers);
       }
-      default -> {
-        return method.invoke(topics.admin(), arguments);
-      }
-    }
+      default -> method.invoke(topics.admin(), arguments);
+    };
   }
 
   private KafkaFuture<?> offset(TopicPartition partition, Object which) {
@@ -248,11 +246,10 @@ final class FakeCluster {
       }
       case "poll" -> {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled = new HashMap<>();
-        positions.forEach(
-            (each, from) ->
-                polled.put(
-                    each,
-                    log(each.topic()).stream().skip(from).filter(FakeCluster::isPolled).toList()));
+        positions.forEach((each, from) ->
+            polled.put(
+                each,
+                log(each.topic()).stream().skip(from).filter(FakeCluster::isPolled).toList()));
         positions.clear();
         return new ConsumerRecords<>(polled, Map.of());
       }

@@ -48,15 +48,15 @@ class WriteBlocksTest {
           new QueryDeadline(10_000));
 
   private Object answer(String method, Object[] arguments) throws ReflectiveOperationException {
-    switch (method) {
+    return switch (method) {
       case "createAcls" -> {
         ((Collection<?>) arguments[0]).forEach(each -> entries.add((AclBinding) each));
-        return result(CreateAclsResult.class, Map.of());
+        yield result(CreateAclsResult.class, Map.of());
       }
       case "deleteAcls" -> {
         ((Collection<?>) arguments[0])
             .forEach(each -> entries.removeIf(((AclBindingFilter) each)::matches));
-        return result(DeleteAclsResult.class, Map.of());
+        yield result(DeleteAclsResult.class, Map.of());
       }
       case "listTopics" -> {
         var topics =
@@ -64,12 +64,11 @@ class WriteBlocksTest {
                 .collect(
                     Collectors.toMap(
                         name -> name, name -> new TopicListing(name, Uuid.ONE_UUID, false)));
-        return result(ListTopicsResult.class, KafkaFuture.completedFuture(topics));
+        yield result(ListTopicsResult.class, KafkaFuture.completedFuture(topics));
       }
-      default -> {
-        return result(DescribeAclsResult.class, KafkaFuture.completedFuture(List.copyOf(entries)));
-      }
-    }
+      default ->
+          result(DescribeAclsResult.class, KafkaFuture.completedFuture(List.copyOf(entries)));
+    };
   }
 
   private static Object result(Class<?> type, Object content) throws ReflectiveOperationException {

@@ -63,7 +63,7 @@ class OwnThrottlesTest {
   }
 
   private List<String> throttle(boolean keepsWritable, PartitionMove... moves) throws Exception {
-    Answer unused =
+    var _ =
         throttles.set(
             new SetOwnThrottles("", 50_000_000, List.of(moves), List.of(), keepsWritable, 1));
     return kafka.changes;

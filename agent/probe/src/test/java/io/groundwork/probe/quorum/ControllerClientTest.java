@@ -33,7 +33,7 @@ class ControllerClientTest {
         new ControllerClient(FakeAdmin.withQuorum(new KafkaFutureImpl<>()), () -> later);
 
     assertThat(client.describeQuorum(new QueryDeadline(LONG)).leaderId()).isEqualTo(3000);
-    assertThat(client.admin() == later).isTrue();
+    assertThat(client.admin()).isSameAs(later);
   }
 
   @Test

@@ -218,8 +218,8 @@ final class ProbeProcess implements AutoCloseable {
 
     private void take(Frame<Answer> frame) {
       CompletableFuture<Answer> answer = pendingAnswers.get(frame.id());
-      if (answer != null && frame instanceof Frame.Control<Answer>) {
-        answer.complete(((Frame.Control<Answer>) frame).message());
+      if (answer != null && frame instanceof Frame.Control<Answer> control) {
+        answer.complete(control.message());
       }
     }
 

@@ -110,7 +110,7 @@ public record FormerData(
             .filter(DataPlace::moves)
             .map(place -> new DirectoryMove(place.former(), place.wanted()))
             .distinct()
-            .sorted(Comparator.comparing(move -> -move.from().length()))
+            .sorted(Comparator.comparingInt(move -> -move.from().length()))
             .toList();
     return all.stream()
         .filter(move -> all.stream().noneMatch(outer -> includes(outer, move)))

@@ -157,7 +157,7 @@ class KubernetesCommandsTest {
     commands.clear();
     prints(0, "");
     prints(0, "node \"w1\" deleted\n");
-    Answer unused = answer(new KubernetesQuery.RemoveNode("w1", true, QUERY_MILLIS));
+    var _ = answer(new KubernetesQuery.RemoveNode("w1", true, QUERY_MILLIS));
     assertThat(commands).hasSize(2);
 
     prints(1, "Error from server (NotFound): nodes \"w1\" not found\n");

@@ -115,7 +115,7 @@ public final class PlanCommand extends HostCommand {
       events.add(new Event.PlanDetail(effect.host(), effect.component(), effect.text()));
     }
     CorrectedPasswords.report(plan, events);
-    List<String> unused = new ComponentRecords(context).announce(plan);
+    var _ = new ComponentRecords(context).announce(plan);
     List<String> unusedLosses = new ForgottenStorage(context).announce(plan);
     if (out != null) {
       Map<String, String> random = SavedPlan.randomValues(plan.planContext());

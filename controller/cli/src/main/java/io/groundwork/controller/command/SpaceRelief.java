@@ -36,7 +36,7 @@ record SpaceRelief(RunContext context, PlanContext hosts, List<Stage> stages) {
    */
   boolean reportDrift() {
     for (Stage stage : stages) {
-      var unused = review();
+      var _ = review();
       for (String host : new TreeSet<>(stage.hosts())) {
         context.report(
             new Event.ResourceDone(

@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,7 +115,7 @@ class EarlyEndTest {
   /** Signals the command while it connects, and returns all that it has printed. */
   private String interrupt(String... arguments) throws Exception {
     Process process = start(ProcessBuilder.Redirect.PIPE, arguments);
-    try (Socket unused = host.accept()) {
+    try (var _ = host.accept()) {
       process.toHandle().destroy();
       assertThat(process.waitFor()).isEqualTo(130);
       return new String(process.getInputStream().readAllBytes(), UTF_8) + errors(process);

@@ -71,25 +71,25 @@ class IgnoredSettingsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      required | kafka | properties: {ssl.client.auth: requested} | on the listener certificate, 'ssl.client.auth' has no effect: Groundwork sets required
-      both | kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-256} | security.mechanisms
-      required | kafka | listeners: {apps: {port: 9200, network: 10.9.0.0/16}}, properties: {listener.name.apps.sasl.enabled.mechanisms: PLAIN} | sets SCRAM-SHA-512
-      required | kafka | properties: {listener.name.scram.plain.sasl.jaas.config: x} | does not offer this mechanism
-      required | kafka | properties: {listener.name.inner.max.connections: 5} | use one of certificate, scram
-      required | kafka | properties: {sasl.mechanism.inter.broker.protocol: PLAIN} | with certificates
-      none | kafka | properties: {ssl.client.auth: required} | security.encryption
-      required | kafka-controller | properties: {super.users: 'User:me'} | Groundwork sets its own value
-      required | kafka-controller | properties: {ssl.client.auth: none} | on the listener controller_tls
-      required | kafka | listeners: {apps: {port: 9200, network: 0.0.0.0/0}} | not on all
-      none | kafka | jvm_options: [-Xss1m, -Dkafka.logs.dir=/data/logs] | kafka.logging sets the directory
-      none | kafka-connect | jvm_options: ['-Djava.rmi.server.hostname={host}'] | ${host:name}
-      none | kafka-connect | properties: {tag: '{address}'} | {address} is not filled in
-      none | kafka-connect | properties: {rest.port: 8084} | kafka-connect.port
-      none | security | mechanisms: [PLAIN] | only inside TLS
-      none | zookeeper | properties: {peerType: observer} | every member votes
-      none | zookeeper | jvm_options: [-Dzookeeper.admin.enableServer=true] | under zookeeper.properties
-      required | zookeeper | jvm_options: [-Dzookeeper.ssl.enabledProtocols=TLSv1.3] | sets TLSv1.2,TLSv1.3
-      """)
+          required | kafka | properties: {ssl.client.auth: requested} | on the listener certificate, 'ssl.client.auth' has no effect: Groundwork sets required
+          both | kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-256} | security.mechanisms
+          required | kafka | listeners: {apps: {port: 9200, network: 10.9.0.0/16}}, properties: {listener.name.apps.sasl.enabled.mechanisms: PLAIN} | sets SCRAM-SHA-512
+          required | kafka | properties: {listener.name.scram.plain.sasl.jaas.config: x} | does not offer this mechanism
+          required | kafka | properties: {listener.name.inner.max.connections: 5} | use one of certificate, scram
+          required | kafka | properties: {sasl.mechanism.inter.broker.protocol: PLAIN} | with certificates
+          none | kafka | properties: {ssl.client.auth: required} | security.encryption
+          required | kafka-controller | properties: {super.users: 'User:me'} | Groundwork sets its own value
+          required | kafka-controller | properties: {ssl.client.auth: none} | on the listener controller_tls
+          required | kafka | listeners: {apps: {port: 9200, network: 0.0.0.0/0}} | not on all
+          none | kafka | jvm_options: [-Xss1m, -Dkafka.logs.dir=/data/logs] | kafka.logging sets the directory
+          none | kafka-connect | jvm_options: ['-Djava.rmi.server.hostname={host}'] | ${host:name}
+          none | kafka-connect | properties: {tag: '{address}'} | {address} is not filled in
+          none | kafka-connect | properties: {rest.port: 8084} | kafka-connect.port
+          none | security | mechanisms: [PLAIN] | only inside TLS
+          none | zookeeper | properties: {peerType: observer} | every member votes
+          none | zookeeper | jvm_options: [-Dzookeeper.admin.enableServer=true] | under zookeeper.properties
+          required | zookeeper | jvm_options: [-Dzookeeper.ssl.enabledProtocols=TLSv1.3] | sets TLSv1.2,TLSv1.3
+          """)
   void aValueWithoutEffectGetsOneWarning(
       String encryption, String component, String settings, String text) throws IOException {
     assertThat(validate(0, encryption, component, settings))
@@ -104,12 +104,12 @@ class IgnoredSettingsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-512, ssl.enabled.protocols: TLSv1.3}
-      kafka | listeners: {apps: {port: 9200, network: 10.9.0.0/16}}, properties: {listener.name.apps.max.connections: 5}
-      kafka | properties: {listener.name.scram.scram-sha-512.connections.max.reauth.ms: 60000}
-      kafka-connect | jvm_options: ['-Da=${host:name}', '-Db=$${host}']
-      zookeeper | properties: {peerType: participant}, jvm_options: [-Dzookeeper.forceSync=yes]
-      """)
+          kafka | properties: {sasl.enabled.mechanisms: SCRAM-SHA-512, ssl.enabled.protocols: TLSv1.3}
+          kafka | listeners: {apps: {port: 9200, network: 10.9.0.0/16}}, properties: {listener.name.apps.max.connections: 5}
+          kafka | properties: {listener.name.scram.scram-sha-512.connections.max.reauth.ms: 60000}
+          kafka-connect | jvm_options: ['-Da=${host:name}', '-Db=$${host}']
+          zookeeper | properties: {peerType: participant}, jvm_options: [-Dzookeeper.forceSync=yes]
+          """)
   void aValueThatIsInForceGetsNoWarning(String component, String settings) throws IOException {
     assertThat(validate(0, "required", component, settings)).isEmpty();
   }
@@ -120,18 +120,18 @@ class IgnoredSettingsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      kafka | log_dir: /var/log/kafka | write logging: {directory
-      security | mechanisms: [GSSAPI] | use SCRAM-SHA-512, SCRAM-SHA-256, PLAIN
-      security | sasl_protocol: plain | mechanisms
-      security | scram_port: 9093, controller_port: 9093 | the same port as
-      kafka | jvm_options: ['-Dlog4j.configuration=file:/my.properties'] | logging sets levels
-      kafka | uid: 900 | user and group
-      zookeeper | id: 1001 | only an adopted ensemble
-      zookeeper | version: 3.4.14, properties: {admin.enableServer: true} | 3.4.14 is not supported
-      kafka | rack: '${host:name}' | only in a service's properties and jvm_options
-      kafka | topics: {a: {properties: {b: '${host:name}'}}} | only in a service's properties and jvm_options
-      kafka | jvm_options: ['-Da=${host:ip}'] | ${host:address}
-      """)
+          kafka | log_dir: /var/log/kafka | write logging: {directory
+          security | mechanisms: [GSSAPI] | use SCRAM-SHA-512, SCRAM-SHA-256, PLAIN
+          security | sasl_protocol: plain | mechanisms
+          security | scram_port: 9093, controller_port: 9093 | the same port as
+          kafka | jvm_options: ['-Dlog4j.configuration=file:/my.properties'] | logging sets levels
+          kafka | uid: 900 | user and group
+          zookeeper | id: 1001 | only an adopted ensemble
+          zookeeper | version: 3.4.14, properties: {admin.enableServer: true} | 3.4.14 is not supported
+          kafka | rack: '${host:name}' | only in a service's properties and jvm_options
+          kafka | topics: {a: {properties: {b: '${host:name}'}}} | only in a service's properties and jvm_options
+          kafka | jvm_options: ['-Da=${host:ip}'] | ${host:address}
+          """)
   void aRefusalSaysWhatHelps(String component, String settings, String text) throws IOException {
     assertThat(validate(5, "required", component, settings))
         .anyMatch(each -> each.contains(text))
@@ -254,7 +254,7 @@ class IgnoredSettingsTest {
                 .set("/hosts/node1/roles", "[kafka, kafka-controller, kafka-connect]");
     cluster.set(
         "/components/security", "{encryption: required, authority: " + folder.resolve("ca") + "}");
-    var unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     for (String name : lines(cluster, component, file).stringPropertyNames()) {
       cluster.set("/hosts/node1/" + component + "/properties", "{" + name + ": 1}");
       if (cluster.validate().messages().stream()

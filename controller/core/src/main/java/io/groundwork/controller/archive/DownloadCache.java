@@ -113,7 +113,7 @@ final class DownloadCache {
       String text = source.text(url.withExtension(kind.algorithm()));
       Optional<ExpectedDigest> digest = kind.read(text, url.name());
       if (digest.isPresent()) {
-        Path unused = attempt(url, () -> keep(url, kind, text));
+        Path _ = attempt(url, () -> keep(url, kind, text));
         return digest;
       }
     }

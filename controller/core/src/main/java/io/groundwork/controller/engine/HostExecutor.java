@@ -75,7 +75,7 @@ public final class HostExecutor implements AutoCloseable {
       } catch (RuntimeException e) {
         if (first == null || first instanceof RunAbortedException) {
           first = e;
-        } else if (first != e) {
+        } else if (!first.equals(e)) {
           first.addSuppressed(e);
         }
       }
@@ -94,11 +94,10 @@ public final class HostExecutor implements AutoCloseable {
   public static CompletableFuture<Void> whenBoth(
       CompletableFuture<Void> one, CompletableFuture<Void> other) {
     return CompletableFuture.allOf(one, other)
-        .handle(
-            (done, failure) -> {
-              awaitAll(List.of(one, other));
-              return null;
-            });
+        .handle((done, failure) -> {
+          awaitAll(List.of(one, other));
+          return null;
+        });
   }
 
   /** Waits for the result and throws the original exception of the work, unwrapped. */

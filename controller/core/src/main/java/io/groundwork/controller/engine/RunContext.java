@@ -164,13 +164,12 @@ public record RunContext(
   /** Returns a collector that marks the findings which install mends by itself. */
   public Findings newFindings() {
     Inventory inventory = runInputs.inventory();
-    return new Findings(
-        (name, check) -> {
-          Host host = inventory.hosts().get(name);
-          return host != null
-              && components(host).stream()
-                  .anyMatch(each -> each.requirements(inventory, host).isFixed(check));
-        });
+    return new Findings((name, check) -> {
+      Host host = inventory.hosts().get(name);
+      return host != null
+          && components(host).stream()
+              .anyMatch(each -> each.requirements(inventory, host).isFixed(check));
+    });
   }
 
   public boolean isSelected(Component component) {
@@ -223,7 +222,7 @@ public record RunContext(
   /** Does work without a result and reports its duration. */
   public void measure(
       @Nullable String host, Kind kind, String component, String what, Runnable work) {
-    String unused =
+    String _ =
         measure(
             host,
             kind,

@@ -164,7 +164,7 @@ public final class SessionPool implements NodeChanges, NodeTrials, AutoCloseable
    * later.
    */
   public void drop(String host, SessionException cause, HostExecutor executor) {
-    boolean unused = reportedHosts.add(host);
+    var _ = reportedHosts.add(host);
     lost.put(host, cause);
     Session session = sessions.remove(host);
     if (session != null) {

@@ -163,14 +163,13 @@ public record PrerequisiteChecks(
 
   static Stream<String> programDirectory(Resource resource) {
     String path;
-    if (resource instanceof Archive archive) {
-      path = archive.path();
-    } else if (resource instanceof ProgramFile program) {
-      path = program.path();
-    } else if (resource instanceof Directory directory && !directory.data()) {
-      path = directory.path();
-    } else {
-      return Stream.empty();
+    switch (resource) {
+      case Archive archive -> path = archive.path();
+      case ProgramFile program -> path = program.path();
+      case Directory directory when !directory.data() -> path = directory.path();
+      default -> {
+        return Stream.empty();
+      }
     }
     Matcher top = PROGRAMS.matcher(path + "/");
     return top.lookingAt() ? Stream.of(top.group()) : Stream.empty();

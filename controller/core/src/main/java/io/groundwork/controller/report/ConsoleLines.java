@@ -33,14 +33,13 @@ final class ConsoleLines {
 
   /** Returns the text for the event, possibly of several lines, or null if nothing is printed. */
   @Nullable String of(Event event) {
-    if (event instanceof Event.Failed e) {
-      return style.bad(Format.failure(e));
-    } else if (event instanceof Event.ProblemFound e) {
-      return Format.problem(e.problem(), style);
-    } else if (event instanceof ResultEvent.PageWritten e) {
-      return Format.continued("Wrote " + e.file() + ", the report of " + e.run());
-    }
-    return detail == Detail.BRIEF ? null : told(event);
+    return switch (event) {
+      case Event.Failed e -> style.bad(Format.failure(e));
+      case Event.ProblemFound e -> Format.problem(e.problem(), style);
+      case ResultEvent.PageWritten e ->
+          Format.continued("Wrote " + e.file() + ", the report of " + e.run());
+      default -> detail == Detail.BRIEF ? null : told(event);
+    };
   }
 
   /**
@@ -64,27 +63,24 @@ final class ConsoleLines {
   }
 
   private @Nullable String told(Event event) {
-    if (event instanceof Event.ResourceDone e) {
-      return resource(e);
-    } else if (event instanceof Event.GateChecked e) {
-      return gate(e);
-    } else if (event instanceof Event.Finding e) {
-      return finding(e);
-    } else if (event instanceof Event.Note e) {
-      return Format.joined(who(e.host()), e.component(), e.text());
-    } else if (event instanceof ResultEvent.PlannedChanges e) {
-      return String.join("\n", e.components().stream().map(this::change).toList());
-    } else if (event instanceof Event.Diagnosis e && detail == Detail.ALL) {
-      return "diagnosis of "
-          + (e.unit().isEmpty() ? e.host() : e.unit() + " on " + e.host())
-          + ":\n"
-          + Format.indent(e.text(), "  | ");
-    } else if (event instanceof Event.HostActivity e && detail == Detail.ALL) {
-      return style.faint(Format.joined(e.host(), e.activity()));
-    } else if (event instanceof Event.Progress e && detail == Detail.ALL) {
-      return style.faint(Format.joined(e.host(), e.what()));
-    }
-    return null;
+    return switch (event) {
+      case Event.ResourceDone e -> resource(e);
+      case Event.GateChecked e -> gate(e);
+      case Event.Finding e -> finding(e);
+      case Event.Note e -> Format.joined(who(e.host()), e.component(), e.text());
+      case ResultEvent.PlannedChanges e ->
+          String.join("\n", e.components().stream().map(this::change).toList());
+      case Event.Diagnosis e when detail == Detail.ALL ->
+          "diagnosis of "
+              + (e.unit().isEmpty() ? e.host() : e.unit() + " on " + e.host())
+              + ":\n"
+              + Format.indent(e.text(), "  | ");
+      case Event.HostActivity e when detail == Detail.ALL ->
+          style.faint(Format.joined(e.host(), e.activity()));
+      case Event.Progress e when detail == Detail.ALL ->
+          style.faint(Format.joined(e.host(), e.what()));
+      default -> null;
+    };
   }
 
   private String change(ComponentChange change) {

@@ -28,25 +28,22 @@ final class ErrorBlocks {
 
   static String text(List<ErrorBlock> blocks, Terminal.Style style, int mostCauses) {
     return ErrorBlock.merge(blocks).stream()
-        .map(
-            block ->
-                block.text(block.level() == Level.ERROR ? "Error" : "Warning", style, mostCauses))
+        .map(block ->
+            block.text(block.level() == Level.ERROR ? "Error" : "Warning", style, mostCauses))
         .collect(Collectors.joining());
   }
 
   /** Returns null for an event that reports nothing wrong. */
   static @Nullable ErrorBlock of(Event event) {
-    if (event instanceof Event.Failed e) {
-      return of(e);
-    } else if (event instanceof Event.Finding e && e.level() != Level.PASS) {
-      return ErrorBlock.of(
-          e.level(), e.host(), e.id(), e.seen(), e.why(), steps(e.action(), e.advice()));
-    } else if (event instanceof Event.GateChecked e && e.why() != null) {
-      return gate(e);
-    } else if (event instanceof Event.ResourceDone e && e.outcome() == Event.Outcome.STUCK) {
-      return resource(e);
-    }
-    return null;
+    return switch (event) {
+      case Event.Failed e -> of(e);
+      case Event.Finding e when e.level() != Level.PASS ->
+          ErrorBlock.of(
+              e.level(), e.host(), e.id(), e.seen(), e.why(), steps(e.action(), e.advice()));
+      case Event.GateChecked e when e.why() != null -> gate(e);
+      case Event.ResourceDone e when e.outcome() == Event.Outcome.STUCK -> resource(e);
+      default -> null;
+    };
   }
 
   static ErrorBlock of(Event.Failed e) {

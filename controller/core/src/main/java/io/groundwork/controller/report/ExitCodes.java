@@ -78,29 +78,27 @@ public final class ExitCodes {
   }
 
   private int of(Event event) {
-    if (event instanceof Event.Failed failed) {
-      return failed.exitCode();
-    } else if (event instanceof Event.ResourceDone done) {
-      return switch (done.outcome()) {
-        case SAME, CHANGED -> DONE;
-        case WOULD_CHANGE -> drift;
-        case STUCK -> FAILED;
-      };
-    } else if (event instanceof ResultEvent.Executed executed) {
-      return executed.result().succeeded() ? DONE : FAILED;
-    } else if (event instanceof Event.GateChecked gate) {
-      return gate.verdict().equals("pass") ? DONE : FAILED;
-    } else if (event instanceof Event.Finding finding) {
-      return finding.level() == Event.Level.ERROR ? FAILED : DONE;
-    } else if (event instanceof Event.ClusterStatus status) {
-      boolean needsAttention =
-          status.lines().stream().anyMatch(line -> line.level() == Event.Level.ERROR);
-      return needsAttention ? FAILED : DONE;
-    } else if (event instanceof Event.ProblemFound found) {
-      return found.problem().severity() == io.groundwork.inventory.Problem.Severity.ERROR
-          ? BAD_INPUT
-          : DONE;
-    }
-    return DONE;
+    return switch (event) {
+      case Event.Failed failed -> failed.exitCode();
+      case Event.ResourceDone done ->
+          switch (done.outcome()) {
+            case SAME, CHANGED -> DONE;
+            case WOULD_CHANGE -> drift;
+            case STUCK -> FAILED;
+          };
+      case ResultEvent.Executed executed -> executed.result().succeeded() ? DONE : FAILED;
+      case Event.GateChecked gate -> gate.verdict().equals("pass") ? DONE : FAILED;
+      case Event.Finding finding -> finding.level() == Event.Level.ERROR ? FAILED : DONE;
+      case Event.ClusterStatus status -> {
+        boolean needsAttention =
+            status.lines().stream().anyMatch(line -> line.level() == Event.Level.ERROR);
+        yield needsAttention ? FAILED : DONE;
+      }
+      case Event.ProblemFound found ->
+          found.problem().severity() == io.groundwork.inventory.Problem.Severity.ERROR
+              ? BAD_INPUT
+              : DONE;
+      default -> DONE;
+    };
   }
 }

@@ -41,33 +41,30 @@ final class RecordJson {
   }
 
   void value(Object value) throws IOException {
-    if (value instanceof Difference difference) {
-      json.writeString(difference.what());
-    } else if (value instanceof Check check) {
-      json.writeString(check.id());
-    } else if (value instanceof Record record) {
-      object(record);
-    } else if (value instanceof List<?> list) {
-      json.writeStartArray();
-      for (Object each : list) {
-        value(each);
+    switch (value) {
+      case Difference difference -> json.writeString(difference.what());
+      case Check check -> json.writeString(check.id());
+      case Record record -> object(record);
+      case List<?> list -> {
+        json.writeStartArray();
+        for (Object each : list) {
+          value(each);
+        }
+        json.writeEndArray();
       }
-      json.writeEndArray();
-    } else if (value instanceof Map<?, ?> map) {
-      json.writeStartObject();
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        json.writeFieldName(String.valueOf(entry.getKey()));
-        value(entry.getValue());
+      case Map<?, ?> map -> {
+        json.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          json.writeFieldName(String.valueOf(entry.getKey()));
+          value(entry.getValue());
+        }
+        json.writeEndObject();
       }
-      json.writeEndObject();
-    } else if (value instanceof Number number) {
-      json.writeNumber(number.longValue());
-    } else if (value instanceof Boolean flag) {
-      json.writeBoolean(flag);
-    } else if (value instanceof Enum<?> constant) {
-      json.writeString(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    } else {
-      json.writeString(value.toString());
+      case Number number -> json.writeNumber(number.longValue());
+      case Boolean flag -> json.writeBoolean(flag);
+      case Enum<?> constant ->
+          json.writeString(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      default -> json.writeString(value.toString());
     }
   }
 }

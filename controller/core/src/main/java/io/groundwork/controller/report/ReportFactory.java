@@ -249,7 +249,7 @@ public final class ReportFactory {
     LiveRefresh(ConsoleView view) {
       this.view = view;
       this.clock = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("console"));
-      var unused =
+      var _ =
           clock.scheduleWithFixedDelay(
               view::tick, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -170,10 +170,10 @@ final class AgentConnection implements AutoCloseable {
   }
 
   private void take(Frame<Reply> frame) throws ProtocolException {
-    if (!(frame instanceof Frame.Control<Reply>)) {
+    if (!(frame instanceof Frame.Control<Reply> control)) {
       throw new ProtocolException("unexpected file transfer from the agent");
     }
-    Reply reply = ((Frame.Control<Reply>) frame).message();
+    Reply reply = control.message();
     if (reply instanceof Reply.Fetch fetch) {
       archiveUploads.start(frame.id(), fetch.digest());
     } else if (reply instanceof Reply.Credit credit) {

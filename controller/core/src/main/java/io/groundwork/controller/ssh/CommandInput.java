@@ -83,7 +83,7 @@ final class CommandInput extends OutputStream {
     if (stopped) {
       // Clears the interrupt that {@code stop()} has set, because the thread continues with other
       // work.
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
     notifyAll();
   }

@@ -79,7 +79,7 @@ final class ProxyCommandLink implements SshLink {
   @Override
   public IOException endedEarly() {
     try {
-      boolean unused = errorsRead.await(EXIT_SECONDS, TimeUnit.SECONDS);
+      var _ = errorsRead.await(EXIT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

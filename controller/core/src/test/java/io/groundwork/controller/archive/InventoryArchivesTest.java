@@ -176,7 +176,7 @@ class InventoryArchivesTest {
 
   @Test
   void anArchiveWithoutDigestIsRejected() throws IOException {
-    byte[] unused = write("kafka.tgz", SampleTarball.kafka());
+    var _ = write("kafka.tgz", SampleTarball.kafka());
     Event.Failed failure = failure(kafka("kafka.tgz", null, null));
     assertThat(failure.why()).contains("neither in the inventory nor");
     assertThat(failure.nextStep()).contains("components.kafka.sha512");
@@ -259,7 +259,7 @@ class InventoryArchivesTest {
   void anInvalidCacheEntryIsIgnored() throws Exception {
     byte[] bytes = write("kafka.tgz", SampleTarball.kafka());
     ArchiveSpec spec = kafka("kafka.tgz", SampleTarball.sha512(bytes), null);
-    Map<String, ArchiveFile> unused = archives.resolve(List.of(spec));
+    var _ = archives.resolve(List.of(spec));
     Path known = Files.createDirectories(directory.resolve("cache/known"));
     try (var files = Files.list(known)) {
       for (Path one : files.toList()) {

@@ -24,7 +24,7 @@ public final class LoopbackProxy implements AutoCloseable {
   public LoopbackProxy(String login, int target) throws IOException {
     this.login = login;
     this.target = target;
-    var unused = threads.submit(this::accept);
+    var _ = threads.submit(this::accept);
   }
 
   public int port() {
@@ -44,7 +44,7 @@ public final class LoopbackProxy implements AutoCloseable {
   private Void accept() throws IOException {
     while (true) {
       Socket client = server.accept();
-      var unused = threads.submit(() -> serve(client));
+      var _ = threads.submit(() -> serve(client));
     }
   }
 
@@ -68,8 +68,7 @@ public final class LoopbackProxy implements AutoCloseable {
       }
       try (Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
         answer(client, "200 OK");
-        var unused =
-            threads.submit(() -> client.getInputStream().transferTo(far.getOutputStream()));
+        var _ = threads.submit(() -> client.getInputStream().transferTo(far.getOutputStream()));
         far.getInputStream().transferTo(client.getOutputStream());
       }
       return null;

@@ -70,7 +70,7 @@ public record ScriptedGate(
               gate.extendsOnProgress(),
               gate.startupProgress(),
               () -> {
-                int unused = turns.arriveAndAwaitAdvance();
+                var _ = turns.arriveAndAwaitAdvance();
                 return gate.check(nodeQueries);
               });
       verdicts.add(
@@ -81,7 +81,7 @@ public record ScriptedGate(
                 } catch (InterruptedException e) {
                   throw new AssertionError(e);
                 } finally {
-                  int unused = turns.arriveAndDeregister();
+                  var _ = turns.arriveAndDeregister();
                 }
               },
               task -> new Thread(task).start()));

@@ -43,13 +43,12 @@ class AgentStarterTest extends SshConnectorScenario {
             return new AgentRuntime(bundle, "its-probe", () -> bundle);
           }
         };
-    sshd.run(
-        (command, in, out, err) -> {
-          commands.add(command);
-          return command.endsWith(" fits its-probe notty")
-              ? agent(out, "")
-              : print(out, HEALTHY + "without= libz.so.1;cxx=CXXABI_1.3 CXXABI_1.3.7");
-        });
+    sshd.run((command, in, out, err) -> {
+      commands.add(command);
+      return command.endsWith(" fits its-probe notty")
+          ? agent(out, "")
+          : print(out, HEALTHY + "without= libz.so.1;cxx=CXXABI_1.3 CXXABI_1.3.7");
+    });
 
     new SshConnector(
             nothingBuilt,
@@ -79,11 +78,10 @@ class AgentStarterTest extends SshConnectorScenario {
 
   @Test
   void fapolicydIsNamedIfTheAgentDoesNotStartBesideIt() {
-    sshd.run(
-        (command, in, out, err) -> {
-          int unused = print(out, BootstrapScripts.FAPOLICYD);
-          return print(err, "env: 'bin/java': Operation not permitted") + 126;
-        });
+    sshd.run((command, in, out, err) -> {
+      var _ = print(out, BootstrapScripts.FAPOLICYD);
+      return print(err, "env: 'bin/java': Operation not permitted") + 126;
+    });
 
     SessionException refusal = refusal(host("key: " + key));
 
@@ -101,11 +99,10 @@ class AgentStarterTest extends SshConnectorScenario {
   }
 
   private SessionException refusalOf(String fields) {
-    sshd.run(
-        (command, in, out, err) -> {
-          commands.add(command);
-          return print(out, HEALTHY + fields);
-        });
+    sshd.run((command, in, out, err) -> {
+      commands.add(command);
+      return print(out, HEALTHY + fields);
+    });
     return refusal(host("key: " + key));
   }
 

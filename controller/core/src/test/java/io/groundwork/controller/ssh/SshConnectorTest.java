@@ -80,12 +80,11 @@ class SshConnectorTest extends SshConnectorScenario {
 
   @Test
   void closingDoesNotWaitForAWriterToABlockedNode() throws Exception {
-    sshd.run(
-        (line, in, out, err) -> {
-          int unused = agent(out, "");
-          Thread.currentThread().join();
-          return 0;
-        });
+    sshd.run((line, in, out, err) -> {
+      var _ = agent(out, "");
+      Thread.currentThread().join();
+      return 0;
+    });
     AgentChannel channel = open(host("key: " + key));
     CompletableFuture<Throwable> failed = new CompletableFuture<>();
     Thread writer = new Thread(() -> failed.complete(writeWithoutEnd(channel.in())));
@@ -153,12 +152,10 @@ class SshConnectorTest extends SshConnectorScenario {
 
   @Test
   void unexpectedOutputIsQuotedWithoutEscapes() {
-    sshd.run(
-        (line, in, out, err) -> {
-          out.write(
-              "\u001b[31mThis account is closed.\u001b[0m\n".getBytes(StandardCharsets.UTF_8));
-          return 1;
-        });
+    sshd.run((line, in, out, err) -> {
+      out.write("\u001b[31mThis account is closed.\u001b[0m\n".getBytes(StandardCharsets.UTF_8));
+      return 1;
+    });
 
     SessionException refusal = refusal(host("key: " + key));
 

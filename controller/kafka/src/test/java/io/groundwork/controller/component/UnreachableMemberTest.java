@@ -71,7 +71,7 @@ class UnreachableMemberTest {
       for (Gate gate : cluster.gates(component)) {
         gate.suspects().forEach(suspect -> hosts.add(suspect.host()));
         hosts.addAll(gate.probeHosts());
-        Verdict unused = FakeQueries.check(gate, nodeQueries);
+        var _ = FakeQueries.check(gate, nodeQueries);
       }
       assertThat(hosts).containsExactly("node1", "node2");
     }

@@ -191,7 +191,7 @@ public final class NumberedTopics {
         });
     Instant end = Instant.now().plus(PATIENCE);
     while (consumer.assignment().isEmpty()) {
-      var unused = consumer.poll(Duration.ofMillis(200));
+      var _ = consumer.poll(Duration.ofMillis(200));
       assertThat(Instant.now()).as("the time to join " + group).isBefore(end);
     }
     return consumer;

@@ -133,7 +133,7 @@ final class ClusterWatch implements AutoCloseable {
     checks.askIfDue(() -> CheckResults.ask(context, planContext, reader), this::show);
     askUsage(context, planContext);
     if (!firstAnswers.isDone()) {
-      var unused =
+      var _ =
           CompletableFuture.allOf(checks.answered(), usage.answered())
               .thenRun(() -> firstAnswers.complete(null));
     }

@@ -64,7 +64,7 @@ final class LiveConsole {
 
   private ClusterWatch startWatching() {
     ClusterWatch started = new ClusterWatch(run, runLogs, pace);
-    var unused = started.firstAnswers().thenRun(this::wake);
+    var _ = started.firstAnswers().thenRun(this::wake);
     watch = started;
     watchedSinceNanos = System.nanoTime();
     notifyAll();

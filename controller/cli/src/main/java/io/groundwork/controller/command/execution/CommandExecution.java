@@ -82,10 +82,9 @@ public final class CommandExecution {
 
   /** Reports input that cannot be used and returns the exit code. */
   public int refuse(InvalidInputException e) {
-    return withReport(
-        report -> {
-          throw e;
-        });
+    return withReport(report -> {
+      throw e;
+    });
   }
 
   /** Runs the operation on the hosts of the inventory and returns the exit code. */
@@ -96,18 +95,17 @@ public final class CommandExecution {
   /** Runs the operation on hosts that are in no inventory file, and returns the exit code. */
   public int run(Operation operation, Inventory hosts, OfferedJdks jdks) {
     offeredJdks = jdks;
-    return withReport(
-        report -> {
-          report.mask(InventorySecrets.mask(hosts));
-          return run(operation, hosts, new ComponentRegistry(), report);
-        });
+    return withReport(report -> {
+      report.mask(InventorySecrets.mask(hosts));
+      return run(operation, hosts, new ComponentRegistry(), report);
+    });
   }
 
   /** Waits until the user interrupts the command, but not longer than this. */
   public void waitForInterrupt(Duration most) throws InterruptedException {
     CountDownLatch interrupted = new CountDownLatch(1);
     cancellation.onCancel(interrupted::countDown);
-    boolean unused = interrupted.await(most.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = interrupted.await(most.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Returns whether the user has interrupted the command. */
@@ -117,11 +115,10 @@ public final class CommandExecution {
 
   /** Runs work that needs only this machine and returns the exit code. */
   public int runLocally(Consumer<Report> work) {
-    return withReport(
-        report -> {
-          work.accept(report);
-          return report.finish(HostStates.of(0));
-        });
+    return withReport(report -> {
+      work.accept(report);
+      return report.finish(HostStates.of(0));
+    });
   }
 
   /** Reads and validates the inventory without connecting to a host, and returns the exit code. */
@@ -147,17 +144,16 @@ public final class CommandExecution {
 
   /** Does work for a valid inventory without connecting to a host, and returns the exit code. */
   public int runOffline(BiConsumer<Inventory, Report> work) {
-    return withReport(
-        report -> {
-          Inventory inventory =
-              new InventoryValidation(report, new ComponentRegistry())
-                  .ignoring(ignored)
-                  .load(file(), programs(), commandKind == CommandKind.VALIDATE);
-          if (inventory != null) {
-            work.accept(inventory, report);
-          }
-          return report.finish(HostStates.of(inventory == null ? 0 : inventory.hosts().size()));
-        });
+    return withReport(report -> {
+      Inventory inventory =
+          new InventoryValidation(report, new ComponentRegistry())
+              .ignoring(ignored)
+              .load(file(), programs(), commandKind == CommandKind.VALIDATE);
+      if (inventory != null) {
+        work.accept(inventory, report);
+      }
+      return report.finish(HostStates.of(inventory == null ? 0 : inventory.hosts().size()));
+    });
   }
 
   private int run(Operation operation, Report report) {

@@ -42,7 +42,7 @@ final class DownloadSettings {
       return;
     }
     try {
-      var unused = spec.url();
+      var _ = spec.url();
     } catch (InvalidInputException e) {
       problems.error(
           e.failure().why(), e.failure().nextStep(), place(spec, spec.asIs() ? "file" : "archive"));

@@ -66,13 +66,12 @@ final class SourceRun {
             .require(hosts, all -> new IntendedChange.InCluster(all, false));
     Brokers brokers =
         Brokers.of(hosts)
-            .orElseThrow(
-                () ->
-                    outer.refuse(
-                        "writing cannot be denied, because the brokers of "
-                            + hosts.inventory().cluster()
-                            + " cannot be reached by SSH",
-                        "Restore the access, or name the source by from.brokers and stop its producers yourself."));
+            .orElseThrow(() ->
+                outer.refuse(
+                    "writing cannot be denied, because the brokers of "
+                        + hosts.inventory().cluster()
+                        + " cannot be reached by SSH",
+                    "Restore the access, or name the source by from.brokers and stop its producers yourself."));
     this.blocks = new ClusterBlocks(hosts.inventory(), brokers);
   }
 
@@ -201,16 +200,15 @@ final class SourceRun {
             outer.context().scope().forks());
     List<T> result = new ArrayList<>();
     try {
-      var unused =
+      var _ =
           new OperationRunner(inputs, scope, new Cancellation())
-              .run(
-                  context -> {
-                    try {
-                      result.add(work.apply(new SourceRun(outer, context, access)).run());
-                    } catch (IOException e) {
-                      throw new UncheckedIOException(e);
-                    }
-                  });
+              .run(context -> {
+                try {
+                  result.add(work.apply(new SourceRun(outer, context, access)).run());
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              });
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -130,7 +130,7 @@ record MachineReboot(
     context.report(
         Event.HostActivity.of(host.name(), new Event.Work(RebootHost.COMPONENT, phase), phase));
     long start = System.nanoTime();
-    boolean unused =
+    boolean _ =
         context.measure(
             host.name(),
             Kind.SETTLE,

@@ -191,7 +191,7 @@ public final class RebootOperation implements Operation {
       services = new GroupReboot(context, options, services, outOfService).run();
       outOfService.forEach(host -> waiting.remove(host.name()));
     }
-    var unused =
+    var _ =
         new RebootOrder(context, services)
             .inTurns(
                 waiting.keySet(),

@@ -42,13 +42,12 @@ record EmptyBrokers(RunContext context, RecoverOptions options) {
     List<Finding> findings = new ArrayList<>();
     members.needed().forEach(host -> shortReplicas(hosts, host).ifPresent(findings::add));
     firstBroker(hosts)
-        .ifPresent(
-            host ->
-                findings.add(
-                    loss(
-                        host,
-                        members.damagedDirectories(host),
-                        "no broker has all its partitions, so this one must start first, without all data of ")));
+        .ifPresent(host ->
+            findings.add(
+                loss(
+                    host,
+                    members.damagedDirectories(host),
+                    "no broker has all its partitions, so this one must start first, without all data of ")));
     return findings;
   }
 
@@ -82,7 +81,7 @@ record EmptyBrokers(RunContext context, RecoverOptions options) {
         : members.needed().stream()
             .filter(host -> !members.isSet(host))
             .min(
-                Comparator.comparing(
+                Comparator.comparingInt(
                     host -> PartitionDirectories.unmarked(host, hosts.facts(host)).size()));
   }
 
@@ -150,7 +149,7 @@ record EmptyBrokers(RunContext context, RecoverOptions options) {
     }
     PartitionRepair elected = partitions(hosts);
     Host next =
-        Collections.min(held, Comparator.comparing(host -> endangered(elected, host).size()));
+        Collections.min(held, Comparator.comparingInt(host -> endangered(elected, host).size()));
     Set<String> topics = endangered(elected, next);
     if (!topics.isEmpty()) {
       context.stopAtError(
@@ -161,10 +160,9 @@ record EmptyBrokers(RunContext context, RecoverOptions options) {
 
   private PartitionRepair partitions(PlanContext hosts) {
     return PartitionRepair.read(context, hosts, options)
-        .orElseThrow(
-            () ->
-                RecoverOperation.unreadable(
-                    context, null, "no broker with all its partitions can start"));
+        .orElseThrow(() ->
+            RecoverOperation.unreadable(
+                context, null, "no broker with all its partitions can start"));
   }
 
   private Set<String> endangered(PartitionRepair partitions, Host host) {

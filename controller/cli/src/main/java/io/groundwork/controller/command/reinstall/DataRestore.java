@@ -67,9 +67,8 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
     }
     former
         .mounts()
-        .forEach(
-            one ->
-                work.add(new ExistingDisk("UUID=" + one.uuid(), one.path(), one.options(), null)));
+        .forEach(one ->
+            work.add(new ExistingDisk("UUID=" + one.uuid(), one.path(), one.options(), null)));
     apply(context, host, "Restore", work);
     PlanContext mounted = new ClusterReader(context).refresh(hosts);
     Facts facts = mounted.facts(host);
@@ -79,18 +78,16 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
             former.keptData().keySet().stream().map(FactRequest.DataState::new).toList());
     former
         .keptData()
-        .forEach(
-            (path, mount) -> {
-              if (kept.find(new FactRequest.DataState(path))
-                  .map(Fact.Data::state)
-                  .filter(
-                      now ->
-                          now.content() == DirectoryState.Content.FILLED
-                              && now.fileSystem().mountPoint().equals(mount))
-                  .isEmpty()) {
-                throw lost(mount + " is mounted, but the files of " + path + " are gone");
-              }
-            });
+        .forEach((path, mount) -> {
+          if (kept.find(new FactRequest.DataState(path))
+              .map(Fact.Data::state)
+              .filter(now ->
+                  now.content() == DirectoryState.Content.FILLED
+                      && now.fileSystem().mountPoint().equals(mount))
+              .isEmpty()) {
+            throw lost(mount + " is mounted, but the files of " + path + " are gone");
+          }
+        });
     requireOwnFiles();
     if (former.selinux().equals("disabled")
         && !facts.traits().selinux().equals("disabled")
@@ -99,7 +96,7 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
           host.name(),
           ReinstallOperation.COMPONENT,
           "relabelling the data, because SELinux is new");
-      String unused =
+      String _ =
           ask(
               context,
               host,
@@ -114,15 +111,14 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
   private void restoreIfPossible(FormerUser account, RestoredUser user) {
     new ResourceApplier(context, new GateRunner(context))
         .attempt(phase(host, "Restore", List.of(user)))
-        .ifPresent(
-            why ->
-                context.report(
-                    Finding.warning(
-                        host.name(),
-                        MaintenanceChecklist.FORMER_OWNER,
-                        FormerAccounts.describe(account) + " was not restored",
-                        why,
-                        "The exported files keep these ids. Write the numbers as the export's owner and group in the inventory; if this run stops there, run it again.")));
+        .ifPresent(why ->
+            context.report(
+                Finding.warning(
+                    host.name(),
+                    MaintenanceChecklist.FORMER_OWNER,
+                    FormerAccounts.describe(account) + " was not restored",
+                    why,
+                    "The exported files keep these ids. Write the numbers as the export's owner and group in the inventory; if this run stops there, run it again.")));
   }
 
   private static PhaseList.HostPhase phase(Host host, String title, List<Resource> work) {
@@ -206,10 +202,9 @@ record DataRestore(RunContext context, Host host, FormerSystem former) {
         .sessionPool()
         .session(host.name())
         .ask(query)
-        .orThrow(
-            why ->
-                context.refuse(
-                    host.name(), failure, why, "Fix the cause, then run the same command again."))
+        .orThrow(why ->
+            context.refuse(
+                host.name(), failure, why, "Fix the cause, then run the same command again."))
         .text();
   }
 }

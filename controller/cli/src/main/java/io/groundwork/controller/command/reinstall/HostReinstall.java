@@ -58,43 +58,42 @@ record HostReinstall(
 
   /** Takes a host with its old system through its turn. Returns the services afterwards. */
   ClusterServices run(ClusterServices services) {
-    return namingState(
-        () -> {
-          Map<String, String> environment = leave(services);
-          context.sessionPool().session(name()).recordOutcome("reinstalling");
-          context.sessionPool().disconnect(name());
-          note("running the program");
-          // Clears the progress lines, so that nothing overwrites what the program prints.
-          context
-              .runInputs()
-              .inventory()
-              .hosts()
-              .keySet()
-              .forEach(each -> context.report(new Event.HostActivity(each, "")));
-          Optional<String> failure =
-              context.measure(
-                  name(),
-                  Event.TimeSpent.Kind.SETTLE,
-                  ReinstallOperation.COMPONENT,
-                  "program",
-                  () ->
-                      Objects.requireNonNull(options.installer())
-                          .run(environment, options.bootTimeout(), context.cancellation()));
-          context.throwIfCancelled();
-          if (failure.isPresent()) {
-            context.report(
-                new Issue(
-                        "the program failed",
-                        failure.get(),
-                        "Fix the cause, then run the same command again.")
-                    .failure(name()));
-            if (await(Duration.ZERO) instanceof OldSystem) {
-              startAgain(withHost());
-            }
-            throw new RunAbortedException("the program failed");
-          }
-          return bringBack();
-        });
+    return namingState(() -> {
+      Map<String, String> environment = leave(services);
+      context.sessionPool().session(name()).recordOutcome("reinstalling");
+      context.sessionPool().disconnect(name());
+      note("running the program");
+      // Clears the progress lines, so that nothing overwrites what the program prints.
+      context
+          .runInputs()
+          .inventory()
+          .hosts()
+          .keySet()
+          .forEach(each -> context.report(new Event.HostActivity(each, "")));
+      Optional<String> failure =
+          context.measure(
+              name(),
+              Event.TimeSpent.Kind.SETTLE,
+              ReinstallOperation.COMPONENT,
+              "program",
+              () ->
+                  Objects.requireNonNull(options.installer())
+                      .run(environment, options.bootTimeout(), context.cancellation()));
+      context.throwIfCancelled();
+      if (failure.isPresent()) {
+        context.report(
+            new Issue(
+                    "the program failed",
+                    failure.get(),
+                    "Fix the cause, then run the same command again.")
+                .failure(name()));
+        if (await(Duration.ZERO) instanceof OldSystem) {
+          startAgain(withHost());
+        }
+        throw new RunAbortedException("the program failed");
+      }
+      return bringBack();
+    });
   }
 
   /** Continues after the program that an earlier run has started. */
@@ -133,7 +132,7 @@ record HostReinstall(
           "it could not come back with all data, see above",
           "Fix the cause, then run the same command again.");
     }
-    String unused =
+    var _ =
         DataRestore.ask(
             context,
             host,
@@ -226,7 +225,7 @@ record HostReinstall(
     copies.advance(host, State.STOPPING);
     new GateRunner(context).requireOpen(List.of(new ClockCorrect(name(), others())));
     DataRestore.apply(context, host, "Start", exporters(new ClusterServices(context, hosts)));
-    ClusterServices unused = rejoin(hosts);
+    var _ = rejoin(hosts);
     copies.advance(host, State.WAITING);
   }
 

@@ -55,7 +55,7 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
     requireUnchanged(context, hosts, found);
     RecordCopies copies = new RecordCopies(context, found);
     if (away != null && options.dryRun()) {
-      ReviewedChange<?> unused = reviewReturn(context, hosts, away);
+      var _ = reviewReturn(context, hosts, away);
       context.note(
           away.name(),
           COMPONENT,

@@ -102,7 +102,7 @@ final class LiveHost implements LeavingHost {
   @Override
   public List<MemberExit> requireDispensable() {
     if (hostRemoval.loses(HostRemoval.KAFKA)) {
-      PartitionMoveSteps unused = RemoveOperation.createReassignmentGates(planContext);
+      var _ = RemoveOperation.createReassignmentGates(planContext);
     }
     if (hostRemoval.loses(HostRemoval.ZOOKEEPER)) {
       if (!MemberRemoval.isKnown(planContext)) {

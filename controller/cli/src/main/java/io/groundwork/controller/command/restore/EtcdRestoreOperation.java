@@ -122,17 +122,16 @@ public record EtcdRestoreOperation(
     }
     restore
         .controlPlanes()
-        .forEach(
-            node ->
-                options.report(
-                    context,
-                    node.name(),
-                    KubeNode.NAME,
-                    "data of etcd",
-                    new Difference(
-                        "state",
-                        rebuilt.contains(node.name()) ? "none of this cluster" : "present",
-                        "as of " + options.backup().created())));
+        .forEach(node ->
+            options.report(
+                context,
+                node.name(),
+                KubeNode.NAME,
+                "data of etcd",
+                new Difference(
+                    "state",
+                    rebuilt.contains(node.name()) ? "none of this cluster" : "present",
+                    "as of " + options.backup().created())));
     hosts.facts().keySet().forEach(context.hostOutcomes()::markComplete);
   }
 
@@ -184,13 +183,12 @@ public record EtcdRestoreOperation(
           context
               .sessionPool()
               .ask(name, new EtcdQuery.ReadFiles(READ_MILLIS))
-              .orThrow(
-                  why ->
-                      context.refuse(
-                          name,
-                          EtcdRestore.REFUSED,
-                          why,
-                          "Remove the cause, then run the command again.")));
+              .orThrow(why ->
+                  context.refuse(
+                      name,
+                      EtcdRestore.REFUSED,
+                      why,
+                      "Remove the cause, then run the command again.")));
     }
     return files;
   }
@@ -200,9 +198,8 @@ public record EtcdRestoreOperation(
     List<GoneDirectory> gone =
         new MissingData(context, hosts)
             .all().stream()
-                .filter(
-                    each ->
-                        each.path().equals(KubernetesMember.ETCD_DATA) && each.recorded() != null)
+                .filter(each ->
+                    each.path().equals(KubernetesMember.ETCD_DATA) && each.recorded() != null)
                 .toList();
     context.stopAtError(
         gone.stream()
@@ -269,7 +266,7 @@ public record EtcdRestoreOperation(
       List<GoneDirectory> lostData) {
     GateRunner runner = new GateRunner(context);
     long bump = restore.revisionBump(Instant.now());
-    var unused =
+    var _ =
         file.read(
             new SnapshotUpload(
                 context,

@@ -41,17 +41,16 @@ final class SnapshotUpload extends OutputStream {
     EtcdQuery.WriteSnapshot query =
         new EtcdQuery.WriteSnapshot(size, position, chunk.toByteArray(), WRITE_MILLIS);
     for (String host : hosts) {
-      var unused =
+      var _ =
           context
               .sessionPool()
               .change(host, query)
-              .orThrow(
-                  why ->
-                      context.refuse(
-                          host,
-                          EtcdRestore.REFUSED,
-                          why,
-                          "The cluster runs as before. Remove the cause, then run the command again."));
+              .orThrow(why ->
+                  context.refuse(
+                      host,
+                      EtcdRestore.REFUSED,
+                      why,
+                      "The cluster runs as before. Remove the cause, then run the command again."));
     }
     position += chunk.size();
     chunk.reset();

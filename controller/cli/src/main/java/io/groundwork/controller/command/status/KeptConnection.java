@@ -126,7 +126,7 @@ final class KeptConnection {
       if (!HostExecutor.join(isInTime)) {
         publish(CompletableFuture.failedFuture(silence()));
         onSilence.run();
-        Object unused = HostExecutor.join(time);
+        var _ = HostExecutor.join(time);
       }
     } while (!isClosedWithin(refresh.dividedBy(2)));
   }
@@ -143,10 +143,9 @@ final class KeptConnection {
   private void publish(CompletableFuture<Session> result) {
     CompletableFuture<Session> before = current;
     current = result;
-    var unused =
-        result.handle(
-            (session, failure) ->
-                failure == null ? before.complete(session) : before.completeExceptionally(failure));
+    var _ =
+        result.handle((session, failure) ->
+            failure == null ? before.complete(session) : before.completeExceptionally(failure));
   }
 
   private boolean isClosedWithin(Duration time) {

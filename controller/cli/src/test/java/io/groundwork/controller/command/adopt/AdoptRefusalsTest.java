@@ -52,7 +52,7 @@ class AdoptRefusalsTest {
 
   @Test
   void aZooKeeperMemberIsMissingFromTheHosts() {
-    cluster.hosts.remove(2);
+    cluster.hosts.remove(/* index */ 2);
 
     assertThat(cluster.refusals())
         .containsExactly(
@@ -70,7 +70,7 @@ class AdoptRefusalsTest {
   @Test
   void aVoterIsMissingFromTheHosts() {
     cluster = RunningCluster.combined(directory, "3.5.2");
-    cluster.hosts.remove(0);
+    cluster.hosts.removeFirst();
 
     assertThat(cluster.refusals())
         .containsExactly("5 - member missing: controller 1 at 10.0.0.1 is not among the hosts");

@@ -47,18 +47,21 @@ class BackupOperationTest {
   }
 
   private Answer answer(String host, NodeQuery<?> query) {
-    if (query instanceof BackupQuery.ReadCatalog) {
-      ids.keySet().forEach(kafka::topic);
-      return new BackupAnswer.Catalog("ours", ids, 2, groups, List.of(), List.of(), kafka.groupGap);
-    } else if (query instanceof BackupQuery.ReadAccounts) {
-      return new BackupAnswer.Accounts(acls, List.of(), List.of(), List.of(), List.of(), List.of());
-    } else if (query instanceof BackupQuery.ReadOffsets) {
-      return new BackupAnswer.Groups(
-          List.of(
-              new BackupAnswer.Group(
-                  "billing", Map.of("clicks", Map.of(0, 7L)), Map.of(), Map.of())));
-    }
-    return kafka.answer(host, query);
+    return switch (query) {
+      case BackupQuery.ReadCatalog _ -> {
+        ids.keySet().forEach(kafka::topic);
+        yield new BackupAnswer.Catalog(
+            "ours", ids, 2, groups, List.of(), List.of(), kafka.groupGap);
+      }
+      case BackupQuery.ReadAccounts _ ->
+          new BackupAnswer.Accounts(acls, List.of(), List.of(), List.of(), List.of(), List.of());
+      case BackupQuery.ReadOffsets _ ->
+          new BackupAnswer.Groups(
+              List.of(
+                  new BackupAnswer.Group(
+                      "billing", Map.of("clicks", Map.of(0, 7L)), Map.of(), Map.of())));
+      default -> kafka.answer(host, query);
+    };
   }
 
   private Path file() {

@@ -31,20 +31,19 @@ class GeneratedSecretsTest {
   void createTheAuthority() throws IOException {
     git = GitWorkTree.init(folder);
     String security = "{encryption: required, authority: " + folder + "/ca, users: {ann: {}}}";
-    var unused =
-        PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
+    var _ = PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
     inventory =
         Files.writeString(
             folder.resolve("hosts.yaml"),
             """
-        cluster: c
-        components:
-          jdk: {archive: jdk.tar.gz}
-          kafka: {version: 4.4.0, archive: kafka_2.13-4.4.0.tgz}
-          security: %s
-        hosts:
-          k1: {address: 10.0.0.11, roles: [kafka, kafka-controller], kafka: {id: 1}, kafka-controller: {id: 3000}}
-        """
+            cluster: c
+            components:
+              jdk: {archive: jdk.tar.gz}
+              kafka: {version: 4.4.0, archive: kafka_2.13-4.4.0.tgz}
+              security: %s
+            hosts:
+              k1: {address: 10.0.0.11, roles: [kafka, kafka-controller], kafka: {id: 1}, kafka-controller: {id: 3000}}
+            """
                 .formatted(security));
     System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
   }

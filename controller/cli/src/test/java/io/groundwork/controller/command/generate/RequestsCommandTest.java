@@ -77,7 +77,7 @@ class RequestsCommandTest {
 
   @Test
   void aKeyFromElsewhereIsUsed() throws Exception {
-    String unused = CompanyAuthority.run(folder, "openssl ecparam -genkey -name secp384r1 >k1.key");
+    var _ = CompanyAuthority.run(folder, "openssl ecparam -genkey -name secp384r1 >k1.key");
     assertThat(requests()).isZero();
     assertThat(request()).contains("verify OK", "P-384");
   }

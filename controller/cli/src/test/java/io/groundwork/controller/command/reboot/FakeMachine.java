@@ -94,35 +94,29 @@ public final class FakeMachine {
   }
 
   private Answer answer(NodeQuery<?> query) {
-    if (query instanceof Boot) {
-      return new HostAnswer.Boot("boot-" + boots, "running", record);
-    } else if (query instanceof RebootQuery.Needed) {
-      return new HostAnswer.RebootNeed(needsReboot ? "asked" : null, null);
-    } else if (query instanceof RebootQuery.Obstacles obstacles) {
-      return new HostAnswer.RebootObstacles(
-          missingMounts,
-          false,
-          manualMounts.stream().filter(obstacles.dataMounts()::contains).toList(),
-          runtimeRules);
-    } else if (query instanceof RebootQuery.PackageWork) {
-      return packageWork();
-    } else if (query instanceof RebootQuery.StartCommand start) {
-      return start(start);
-    } else if (query instanceof CommandState) {
-      return commandState();
-    } else if (query instanceof RebootQuery.Reboot) {
-      return reboot();
-    } else if (query instanceof ReinstallQuery.Survey) {
-      return new HostAnswer.Surveyed(layout);
-    } else if (query instanceof ReinstallQuery) {
-      journal.add(node.host() + " " + query.getClass().getSimpleName());
-      return new Answer.Text("");
-    } else if (query instanceof NodeQuery.UnitWork) {
-      return new HostAnswer.UnitActivity(true, "active", "running", 7, null, null, "");
-    } else if (query instanceof NodeQuery.Clock) {
-      return new Answer.Numeric(System.currentTimeMillis() + clockOffset);
-    }
-    throw new AssertionError("unexpected query: " + query);
+    return switch (query) {
+      case Boot _ -> new HostAnswer.Boot("boot-" + boots, "running", record);
+      case RebootQuery.Needed _ -> new HostAnswer.RebootNeed(needsReboot ? "asked" : null, null);
+      case RebootQuery.Obstacles obstacles ->
+          new HostAnswer.RebootObstacles(
+              missingMounts,
+              false,
+              manualMounts.stream().filter(obstacles.dataMounts()::contains).toList(),
+              runtimeRules);
+      case RebootQuery.PackageWork _ -> packageWork();
+      case RebootQuery.StartCommand start -> start(start);
+      case CommandState _ -> commandState();
+      case RebootQuery.Reboot _ -> reboot();
+      case ReinstallQuery.Survey _ -> new HostAnswer.Surveyed(layout);
+      case ReinstallQuery<?> _ -> {
+        journal.add(node.host() + " " + query.getClass().getSimpleName());
+        yield new Answer.Text("");
+      }
+      case NodeQuery.UnitWork _ ->
+          new HostAnswer.UnitActivity(true, "active", "running", 7, null, null, "");
+      case NodeQuery.Clock _ -> new Answer.Numeric(System.currentTimeMillis() + clockOffset);
+      default -> throw new AssertionError("unexpected query: " + query);
+    };
   }
 
   private Answer packageWork() {

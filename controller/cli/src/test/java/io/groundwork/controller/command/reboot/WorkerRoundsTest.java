@@ -97,23 +97,22 @@ class WorkerRoundsTest {
       WORKERS.forEach(host -> KubernetesMembers.kubelet(cluster, host, "1.33.4"));
     }
     scenario = new RunScenario(cluster);
-    scenario.nodes.forEach(
-        (host, node) -> {
-          if (work == Work.REBOOT) {
-            FakeMachine machine = new FakeMachine(node, scenario.journal);
-            machine.atBoot = () -> changed(host);
-            machines.put(host, machine);
-          } else if (WORKERS.contains(host)) {
-            node.drift.put(KUBELET, Drift.of("version", "1.33.4", "1.34.3"));
-            node.afterApplying.put(KUBELET, unused -> changed(host));
-          }
-          var machine = node.answers;
-          node.answers =
-              query ->
-                  work == Work.REBOOT && !(query instanceof KubernetesQuery)
-                      ? machine.apply(query)
-                      : answer(host, query);
-        });
+    scenario.nodes.forEach((host, node) -> {
+      if (work == Work.REBOOT) {
+        FakeMachine machine = new FakeMachine(node, scenario.journal);
+        machine.atBoot = () -> changed(host);
+        machines.put(host, machine);
+      } else if (WORKERS.contains(host)) {
+        node.drift.put(KUBELET, Drift.of("version", "1.33.4", "1.34.3"));
+        node.afterApplying.put(KUBELET, _ -> changed(host));
+      }
+      var machine = node.answers;
+      node.answers =
+          query ->
+              work == Work.REBOOT && !(query instanceof KubernetesQuery)
+                  ? machine.apply(query)
+                  : answer(host, query);
+    });
     scenario.limit = work == Work.REBOOT ? WORKERS : List.of();
   }
 
@@ -161,7 +160,7 @@ class WorkerRoundsTest {
   }
 
   private void cordon(String node, boolean isOn) {
-    var unused = isOn ? cordoned.add(node) : cordoned.remove(node);
+    var _ = isOn ? cordoned.add(node) : cordoned.remove(node);
     api.put(
         "Node",
         node,
@@ -279,13 +278,12 @@ class WorkerRoundsTest {
     }
     prepare(Work.REBOOT);
 
-    scenario.run(
-        context -> {
-          var hosts =
-              new ClusterReader(context).forChange(Access.VERIFY, Absence.PLANNED_CHANGE).hosts();
-          var order = new RebootOrder(context, new ClusterServices(context, hosts));
-          context.note(null, "", RestartGroup.describe(RestartGroup.all(WORKERS, order)));
-        });
+    scenario.run(context -> {
+      var hosts =
+          new ClusterReader(context).forChange(Access.VERIFY, Absence.PLANNED_CHANGE).hosts();
+      var order = new RebootOrder(context, new ClusterServices(context, hosts));
+      context.note(null, "", RestartGroup.describe(RestartGroup.all(WORKERS, order)));
+    });
 
     assertThat(scenario.events.toString()).contains("w1 + w4 + w5, w2 + w6, w3");
   }

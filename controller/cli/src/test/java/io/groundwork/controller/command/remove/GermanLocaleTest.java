@@ -127,7 +127,7 @@ class GermanLocaleTest {
       RemoveOperation.RemoveOptions options =
           new RemoveOperation.RemoveOptions("c", 1 << 20, false, null, UserConsent.GIVEN);
 
-      HostStates unused =
+      HostStates _ =
           scenario.run(RemoveOperation.ofDeadHost(options, any -> new SshReachability().of(host)));
 
       assertThat(scenario.exit()).isEqualTo(3);

@@ -81,7 +81,7 @@ class RemoveDeadHostFromClusterTest {
     for (String resource : List.of("topics", "topic settings")) {
       scenario.nodes.get("node1").drift.put(resource, Drift.of("t retention", "7d", "1h"));
     }
-    HostStates unused = remove(false);
+    var _ = remove(false);
 
     assertThat(scenario.exit()).isZero();
     assertThat(scenario.journal.of("apply topic")).isEmpty();
@@ -116,7 +116,7 @@ class RemoveDeadHostFromClusterTest {
     createCluster(5);
     cluster.remove("/hosts/node5/kafka/id");
     partition("t", List.of(5, 1, 2), List.of(1, 2));
-    HostStates unused = remove(false);
+    var _ = remove(false);
 
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(failures()).anyMatch(text -> text.contains("kafka: {id: 5}"));
@@ -127,7 +127,7 @@ class RemoveDeadHostFromClusterTest {
   void aDryRunShowsTheMovesAndChangesNothing() {
     createCluster(5);
     partition("t", List.of(5, 1, 2), List.of(1, 2));
-    HostStates unused = remove(true);
+    var _ = remove(true);
 
     assertThat(scenario.exit()).isEqualTo(2);
     assertThat(moved).isEmpty();
@@ -151,7 +151,7 @@ class RemoveDeadHostFromClusterTest {
                 List.of(5),
                 List.of(2),
                 partitionLayout.bytes()));
-    HostStates unused = remove(false);
+    var _ = remove(false);
 
     assertThat(failures()).isEmpty();
     assertThat(moved)
@@ -163,7 +163,7 @@ class RemoveDeadHostFromClusterTest {
   void aRepeatedRemovalFinishesTheMovesOfAnInterruptedOne() {
     createCluster(5);
     interruptedMove(5);
-    HostStates unused = remove(false);
+    var _ = remove(false);
 
     assertThat(failures()).isEmpty();
     assertThat(scenario.exit()).isZero();
@@ -178,7 +178,7 @@ class RemoveDeadHostFromClusterTest {
     scenario = new RunScenario(cluster);
     scenario.nodes.values().forEach(node -> node.answers = this::answer);
     interruptedMove(4);
-    HostStates unused =
+    var _ =
         scenario.run(
             new RebalanceOperation(
                 new RebalanceOptions(1 << 20, Measure.replicas, false, UserConsent.GIVEN)));
@@ -198,14 +198,13 @@ class RemoveDeadHostFromClusterTest {
     scenario
         .nodes
         .values()
-        .forEach(
-            node ->
-                node.answers =
-                    query -> {
-                      asked.add(query);
-                      return answer(query);
-                    });
-    HostStates unused =
+        .forEach(node ->
+            node.answers =
+                query -> {
+                  asked.add(query);
+                  return answer(query);
+                });
+    var _ =
         scenario.run(
             new RebalanceOperation(
                 new RebalanceOptions(1 << 20, Measure.replicas, false, UserConsent.GIVEN)));
@@ -222,7 +221,7 @@ class RemoveDeadHostFromClusterTest {
     scenario.nodes.values().forEach(node -> node.answers = this::answer);
     interruptedMove(4);
     List.of("u", "v", "w").forEach(topic -> partition(topic, List.of(1, 2), List.of(1, 2)));
-    HostStates unused =
+    HostStates _ =
         scenario.run(
             new RebalanceOperation(
                 new RebalanceOptions(1 << 20, Measure.replicas, false, question -> false)));
@@ -293,7 +292,7 @@ class RemoveDeadHostFromClusterTest {
   }
 
   private void assertRefused(String... words) {
-    HostStates unused = remove(false);
+    var _ = remove(false);
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(moved).isEmpty();
     assertThat(scenario.journal.of("apply")).isEmpty();

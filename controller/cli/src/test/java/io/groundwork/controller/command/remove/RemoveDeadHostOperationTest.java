@@ -8,7 +8,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.command.remove.HostGoneCheck.HostUnreachableGate;
 import io.groundwork.controller.component.Verdict;
-import io.groundwork.controller.engine.FakeComponent;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -36,7 +35,7 @@ class RemoveDeadHostOperationTest {
     for (String host : List.of("a", "b", "c")) {
       scenario.host(host, "kafka");
     }
-    FakeComponent unused = scenario.component("kafka", "zookeeper");
+    var _ = scenario.component("kafka", "zookeeper");
   }
 
   @Test
@@ -59,7 +58,7 @@ class RemoveDeadHostOperationTest {
         host -> {
           throw new SessionException(host.name(), "presence unknown", "no such name", "Mend it.");
         };
-    HostStates unused = run("c");
+    var _ = run("c");
 
     assertThat(scenario.exit()).isEqualTo(4);
     assertThat(scenario.journal.lines()).isEmpty();
@@ -68,7 +67,7 @@ class RemoveDeadHostOperationTest {
   @Test
   void anotherUnreachableHostStopsTheRemoval() {
     scenario.nodes.get("b").unreachable = "no route";
-    HostStates unused = run("c");
+    var _ = run("c");
 
     assertThat(scenario.exit()).isEqualTo(4);
     assertThat(scenario.events(Event.Failed.class)).extracting(Event.Failed::host).contains("b");
@@ -126,14 +125,13 @@ class RemoveDeadHostOperationTest {
   private static Verdict checkUnreachable(Answer second) {
     Host host = PlanContextBuilder.nodes(1).host("node1");
     return new HostUnreachableGate("kafka", "node2", host, new TreeSet<>(List.of(22, 9092)))
-        .check(
-            (from, query) -> {
-              assertThat(from).isEqualTo("node2");
-              return query instanceof NodeQuery.Connect to && to.port() == 9092
-                  ? second
-                  : new Answer.Failure(
-                      "10.77.0.11:22: no answer within 1500 ms", false, SystemError.NO_ANSWER);
-            });
+        .check((from, query) -> {
+          assertThat(from).isEqualTo("node2");
+          return query instanceof NodeQuery.Connect to && to.port() == 9092
+              ? second
+              : new Answer.Failure(
+                  "10.77.0.11:22: no answer within 1500 ms", false, SystemError.NO_ANSWER);
+        });
   }
 
   private HostStates run(String host) {

@@ -79,18 +79,15 @@ class AbsentQuorumTest {
 
   private static void assertNamedBeforeAnyGate(DamagedCluster cluster, String advice) {
     for (String command : List.of("status", "verify", "plan", "install")) {
-      var unused = cluster.execute(List.of(command));
+      var _ = cluster.execute(List.of(command));
       assertThat(
               cluster.scenario.events(Event.class).stream()
-                  .takeWhile(
-                      each ->
-                          !(each instanceof Event.GateWaiting
-                              || each instanceof Event.GateChecked)))
+                  .takeWhile(each ->
+                      !(each instanceof Event.GateWaiting || each instanceof Event.GateChecked)))
           .as(command)
-          .anyMatch(
-              each ->
-                  each instanceof Event.Finding found
-                      && found.action().contains("groundwork " + advice));
+          .anyMatch(each ->
+              each instanceof Event.Finding found
+                  && found.action().contains("groundwork " + advice));
     }
   }
 
@@ -160,11 +157,9 @@ class AbsentQuorumTest {
   void aCommandThatReadsNoArchivesFindsItToo(Mode mode) {
     cluster(mode, Damage.VOTER_SERVICE_STOPPED)
         .scenario
-        .run(
-            context ->
-                assertThat(
-                        new AbsentQuorums(context, new ClusterReader(context).read(Access.READ))
-                            .find())
-                    .isPresent());
+        .run(context ->
+            assertThat(
+                    new AbsentQuorums(context, new ClusterReader(context).read(Access.READ)).find())
+                .isPresent());
   }
 }

@@ -64,11 +64,11 @@ class HungMembersTest {
   }
 
   private void hang(String name, String unit) {
-    var unused = closePorts(name, unit, HungMembersTest::idle);
+    var _ = closePorts(name, unit, HungMembersTest::idle);
   }
 
   private List<StatusLine> hungInStatus() {
-    var unused = cluster.simulate(List.of("status"));
+    var _ = cluster.simulate(List.of("status"));
     return cluster.scenario.events(ClusterStatus.class).get(0).lines().stream()
         .filter(line -> line.kind() == StatusKind.HUNG)
         .toList();
@@ -121,7 +121,7 @@ class HungMembersTest {
                 3,
                 3,
                 Map.of("/hosts/node3/roles", "[kafka, kafka-controller, kafka-connect]")));
-    var unused = closePorts("node3", Worker.UNIT, look -> process(look, age, 0, 0, false));
+    var _ = closePorts("node3", Worker.UNIT, look -> process(look, age, 0, 0, false));
     ALL.forEach(host -> cluster.host(host).stop(Broker.UNIT));
 
     assertThat(hungInStatus()).hasSize(hung);
@@ -171,15 +171,14 @@ class HungMembersTest {
     cluster.scenario.limit = List.of("node2");
     List<String> questions = new ArrayList<>();
 
-    cluster.scenario.run(
-        context -> {
-          ReviewedChange<?> reviewed =
-              new ChangeReview(context, ChangingCommand.START)
-                  .require(
-                      new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR).hosts(),
-                      hosts -> OfServices.of(context, hosts, (host, service) -> service));
-          reviewed.confirm(questions::add);
-        });
+    cluster.scenario.run(context -> {
+      ReviewedChange<?> reviewed =
+          new ChangeReview(context, ChangingCommand.START)
+              .require(
+                  new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR).hosts(),
+                  hosts -> OfServices.of(context, hosts, (host, service) -> service));
+      reviewed.confirm(questions::add);
+    });
 
     assertThat(questions).singleElement().asString().startsWith("Hung members on node2 will");
   }
@@ -230,7 +229,7 @@ class HungMembersTest {
   @ParameterizedTest
   @ValueSource(strings = {"reads", "opens", "closes", "flushes", "listens", "unknown"})
   void anyProgressOrDoubtLeavesItAlone(String work) {
-    var unused =
+    var _ =
         closePorts(
             "node2",
             Broker.UNIT,

@@ -49,30 +49,34 @@ final class SimulatedCopies {
   }
 
   static @Nullable Answer answer(SimulatedKafka kafka, SimulatedHost host, NodeQuery<?> query) {
-    if (query instanceof RecoveryQuery.MetadataLog log) {
-      return copy(kafka, host, log.directory() + METADATA_LOG);
-    } else if (query instanceof RecoveryQuery.ZooKeeperData data) {
-      return copy(kafka, host, data.logDirectory() + "/version-2/log.1");
-    } else if (query instanceof MigrationQuery.Log log) {
-      boolean isCopied =
-          host.files.containsKey(MIGRATED) && content(host, log.directory() + METADATA_LOG) != null;
-      return new MigrationAnswer.LogState(isCopied ? State.COPIED : null, -1);
-    } else if (query instanceof MigrationQuery.Znodes && host.files.containsKey(MIGRATED)) {
-      return new MigrationAnswer.ZooKeeperProgress(100L, "");
-    } else if (query instanceof RecoveryQuery.Replicas) {
-      long end = kafka.messages(host.brokerId);
-      var log = new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, "");
-      return new RecoveryAnswer.Replicas(
-          end == 0 ? Map.of() : Map.of("orders-0", new StoredReplica(log, LEADER_EPOCH, -1)));
-    } else if (query instanceof RecoveryQuery.ReadPiece piece) {
-      return new RecoveryAnswer.Piece(content(host, piece.path()).getBytes(StandardCharsets.UTF_8));
-    } else if (query instanceof RecoveryQuery.StagePiece piece) {
-      host.files.put(
-          RecoveryFiles.STAGED + "/" + piece.name(),
-          new String(piece.piece().bytes(), StandardCharsets.UTF_8));
-      return new Answer.Text("staged");
-    }
-    return query instanceof DamagedFiles.Query asked ? host.damage.apply(asked) : null;
+    return switch (query) {
+      case RecoveryQuery.MetadataLog log -> copy(kafka, host, log.directory() + METADATA_LOG);
+      case RecoveryQuery.ZooKeeperData data ->
+          copy(kafka, host, data.logDirectory() + "/version-2/log.1");
+      case MigrationQuery.Log log -> {
+        boolean isCopied =
+            host.files.containsKey(MIGRATED)
+                && content(host, log.directory() + METADATA_LOG) != null;
+        yield new MigrationAnswer.LogState(isCopied ? State.COPIED : null, -1);
+      }
+      case MigrationQuery.Znodes _ when host.files.containsKey(MIGRATED) ->
+          new MigrationAnswer.ZooKeeperProgress(100L, "");
+      case RecoveryQuery.Replicas _ -> {
+        long end = kafka.messages(host.brokerId);
+        var log = new HostAnswer.ReplicaEnd(new LogEnd(0, end), end, "");
+        yield new RecoveryAnswer.Replicas(
+            end == 0 ? Map.of() : Map.of("orders-0", new StoredReplica(log, LEADER_EPOCH, -1)));
+      }
+      case RecoveryQuery.ReadPiece piece ->
+          new RecoveryAnswer.Piece(content(host, piece.path()).getBytes(StandardCharsets.UTF_8));
+      case RecoveryQuery.StagePiece piece -> {
+        host.files.put(
+            RecoveryFiles.STAGED + "/" + piece.name(),
+            new String(piece.piece().bytes(), StandardCharsets.UTF_8));
+        yield new Answer.Text("staged");
+      }
+      default -> query instanceof DamagedFiles.Query asked ? host.damage.apply(asked) : null;
+    };
   }
 
   /** Gives a host the disks of a cluster with static voters that was set up by hand. */

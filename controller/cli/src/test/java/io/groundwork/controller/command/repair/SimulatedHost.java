@@ -245,14 +245,12 @@ final class SimulatedHost extends FakeSession {
   }
 
   private static Object touchedBy(Resource resource) {
-    if (resource instanceof File file) {
-      return List.of(file.path());
-    } else if (resource instanceof User user) {
-      return user.data();
-    } else if (resource instanceof User.Reverted user) {
-      return user.owned();
-    }
-    return resource instanceof RecordedData data ? data.declared() : resource;
+    return switch (resource) {
+      case File file -> List.of(file.path());
+      case User user -> user.data();
+      case User.Reverted user -> user.owned();
+      default -> resource instanceof RecordedData data ? data.declared() : resource;
+    };
   }
 
   @Override
@@ -304,37 +302,41 @@ final class SimulatedHost extends FakeSession {
   private Drift driftOf(Resource resource) {
     requireReadable(touchedBy(resource));
     boolean isSame;
-    if (resource instanceof Service service) {
-      if (outdatedUnits.contains(service.unit())
-          || (service.followsJava() && onFormerJava.contains(service.unit()))) {
-        return Drift.of(Drift.RESTART, "old", "new");
+    switch (resource) {
+      case Service service -> {
+        if (outdatedUnits.contains(service.unit())
+            || (service.followsJava() && onFormerJava.contains(service.unit()))) {
+          return Drift.of(Drift.RESTART, "old", "new");
+        }
+        return running.contains(service.unit())
+                || (closed.contains(service.unit()) && service.hung() == null)
+            ? Drift.NONE
+            : Drift.of(Drift.RUNNING, "no", "yes");
       }
-      return running.contains(service.unit())
-              || (closed.contains(service.unit()) && service.hung() == null)
-          ? Drift.NONE
-          : Drift.of(Drift.RUNNING, "no", "yes");
-    } else if (resource instanceof Service.ServiceRestarted restarted) {
-      if (!running.contains(restarted.unit())) {
-        return Drift.of(Drift.RUNNING, "no", "yes");
+      case Service.ServiceRestarted restarted -> {
+        if (!running.contains(restarted.unit())) {
+          return Drift.of(Drift.RUNNING, "no", "yes");
+        }
+        return restarted.former() == pid() ? Drift.of(Drift.RESTART, "old", "new") : Drift.NONE;
       }
-      return restarted.former() == pid() ? Drift.of(Drift.RESTART, "old", "new") : Drift.NONE;
-    } else if (resource instanceof ServiceStopped stopped) {
-      isSame = !running.contains(stopped.unit()) && !closed.contains(stopped.unit());
-    } else if (resource instanceof KafkaStorage storage) {
-      isSame =
-          storage.directories().stream().allMatch(each -> list(each).contains("meta.properties"));
-    } else if (resource instanceof File file) {
-      if (!files.containsKey(file.path())) {
-        return Drift.of("present", "", "file");
+      case ServiceStopped stopped ->
+          isSame = !running.contains(stopped.unit()) && !closed.contains(stopped.unit());
+      case KafkaStorage storage ->
+          isSame =
+              storage.directories().stream()
+                  .allMatch(each -> list(each).contains("meta.properties"));
+      case File file -> {
+        if (!files.containsKey(file.path())) {
+          return Drift.of("present", "", "file");
+        }
+        isSame = file.content().equals(files.get(file.path()));
       }
-      isSame = file.content().equals(files.get(file.path()));
-    } else if (resource instanceof KafkaResource) {
-      isSame = kafka.stored.contains(stored(resource));
-    } else {
-      isSame =
-          !(resource instanceof RecordedData)
-              && !SimulatedCopies.isMark(resource)
-              && applied.contains(resource);
+      case KafkaResource _ -> isSame = kafka.stored.contains(stored(resource));
+      default ->
+          isSame =
+              !(resource instanceof RecordedData)
+                  && !SimulatedCopies.isMark(resource)
+                  && applied.contains(resource);
     }
     return isSame ? Drift.NONE : Drift.of("content", "", "so");
   }
@@ -384,16 +386,15 @@ final class SimulatedHost extends FakeSession {
       String id = Kafka4Install.lines(files.get(storage.config()), "node.id=");
       storage
           .directories()
-          .forEach(
-              each ->
-                  files.put(
-                      each + "/meta.properties",
-                      "version=1\ncluster.id="
-                          + storage.clusterId()
-                          + "\n"
-                          + id.strip()
-                          + "\ndirectory.id="
-                          + SimulatedCopies.directoryId(id.replaceAll("\\D", ""))));
+          .forEach(each ->
+              files.put(
+                  each + "/meta.properties",
+                  "version=1\ncluster.id="
+                      + storage.clusterId()
+                      + "\n"
+                      + id.strip()
+                      + "\ndirectory.id="
+                      + SimulatedCopies.directoryId(id.replaceAll("\\D", ""))));
     } else if (resource instanceof RecordedData data) {
       record =
           data.appliedTo(
@@ -412,10 +413,9 @@ final class SimulatedHost extends FakeSession {
     closed.remove(unit);
     boolean lacksData =
         record.entries().stream()
-            .anyMatch(
-                each ->
-                    each.directory().unit().equals(unit)
-                        && each.difference(state(each.path())).isPresent());
+            .anyMatch(each ->
+                each.directory().unit().equals(unit)
+                    && each.difference(state(each.path())).isPresent());
     String disk = unit.equals(kafka.voterUnit()) ? kafka.voterData() : LOGS;
     boolean cannotWrite =
         !unit.equals(Worker.UNIT) && (has(Damage.DISK_FULL, disk) || has(Damage.DISK_DEAD, disk));

@@ -129,10 +129,9 @@ final class SimulatedKafka {
             .distinct()
             .sorted()
             .toList();
-    hosts.forEach(
-        each ->
-            each.files.computeIfPresent(
-                LOG, (path, size) -> Integer.toString(sizes.indexOf(Long.valueOf(size)) + 1)));
+    hosts.forEach(each ->
+        each.files.computeIfPresent(
+            LOG, (path, size) -> Integer.toString(sizes.indexOf(Long.valueOf(size)) + 1)));
   }
 
   void createTopic() {
@@ -208,14 +207,14 @@ final class SimulatedKafka {
     registered =
         hosts.stream()
             .filter(each -> each.running.contains(Broker.UNIT))
-            .filter(
-                each ->
-                    !each.list(UnitDropIns.place(Broker.UNIT))
-                        .contains(RecoveryFiles.CONTROLLER_ONLY))
+            .filter(each ->
+                !each.list(UnitDropIns.place(Broker.UNIT)).contains(RecoveryFiles.CONTROLLER_ONLY))
             .map(each -> each.brokerId)
             .toList();
     for (Integer id : replicas) {
-      if (!registered.contains(id) && inSync.remove(id) && inSync.size() < (isKraft ? 2 : 1)) {
+      if (!registered.contains(id)
+          && inSync.remove(/* element */ id)
+          && inSync.size() < (isKraft ? 2 : 1)) {
         eligible.add(id);
       }
       if (registered.contains(id)
@@ -276,12 +275,11 @@ final class SimulatedKafka {
         return new Answer.Failure("No route to host", false, SystemError.NO_ROUTE);
       }
       return hosts.stream()
-              .anyMatch(
-                  each ->
-                      each.address.equals(to.host())
-                          && (Set.of(9092, 9094, 9095).contains(to.port())
-                              ? each.running.contains(Broker.UNIT)
-                              : voters().contains(each)))
+              .anyMatch(each ->
+                  each.address.equals(to.host())
+                      && (Set.of(9092, 9094, 9095).contains(to.port())
+                          ? each.running.contains(Broker.UNIT)
+                          : voters().contains(each)))
           ? DONE
           : REFUSED;
     } else if (query instanceof NodeQuery.ConfigurationText text) {
@@ -369,17 +367,9 @@ final class SimulatedKafka {
       return new Answer.Layout(
           registered,
           partitions(!isKraft).stream()
-              .map(
-                  each ->
-                      new Answer.PartitionLayout(
-                          "orders",
-                          0,
-                          leader,
-                          replicas,
-                          each.inSync(),
-                          List.of(),
-                          List.of(),
-                          bytes))
+              .map(each ->
+                  new Answer.PartitionLayout(
+                      "orders", 0, leader, replicas, each.inSync(), List.of(), List.of(), bytes))
               .toList());
     } else if (query instanceof KafkaQuery.Settings settings) {
       return new Answer.Settings(nothingFor(settings.nodes()), Map.of());

@@ -10,7 +10,6 @@ import io.groundwork.agent.query.PortResults.Result;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Gate.Suspect;
 import io.groundwork.controller.component.NodeQueries;
-import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.StallCause;
 import io.groundwork.controller.component.StallCause.Effect;
 import io.groundwork.controller.component.Verdict;
@@ -103,11 +102,10 @@ class StalledWaitTest {
         .get("node2")
         .symptoms
         .put("kafka.service", new Symptoms(true, "", log, List.of()));
-    scenario.run(
-        context -> {
-          PlanContext unused = new ClusterReader(context).read(Access.STATUS);
-          assertThat(new GateRunner(context).findClosedGates(List.of(gate))).hasSize(1);
-        });
+    scenario.run(context -> {
+      var _ = new ClusterReader(context).read(Access.STATUS);
+      assertThat(new GateRunner(context).findClosedGates(List.of(gate))).hasSize(1);
+    });
     return scenario.events(Event.GateChecked.class).get(0);
   }
 
@@ -138,10 +136,9 @@ class StalledWaitTest {
               return new Verdict.NotYet("no address");
             });
 
-    scenario.run(
-        context ->
-            assertThat(new GateRunner(context).findClosedGates(List.of(refused, dependent)))
-                .hasSize(2));
+    scenario.run(context ->
+        assertThat(new GateRunner(context).findClosedGates(List.of(refused, dependent)))
+            .hasSize(2));
 
     assertThat(scenario.events(Event.GateChecked.class).get(1).millis())
         .isBetween(20_000L, 22_000L);
@@ -256,11 +253,10 @@ class StalledWaitTest {
     atEachPoll =
         nodeQueries -> assertThat(failed.diagnosed()).succeedsWithin(Duration.ofMinutes(1));
 
-    scenario.run(
-        context -> {
-          PlanContext unused = new ClusterReader(context).read(Access.STATUS);
-          assertThat(new GateRunner(context).findClosedGates(List.of(failed, gate))).hasSize(2);
-        });
+    scenario.run(context -> {
+      var _ = new ClusterReader(context).read(Access.STATUS);
+      assertThat(new GateRunner(context).findClosedGates(List.of(failed, gate))).hasSize(2);
+    });
 
     assertThat(scenario.events(Event.GateChecked.class))
         .filteredOn(each -> each.gate().equals(gate.name()))

@@ -83,12 +83,11 @@ class RetiredCredentialsTest {
         .isNotEmpty()
         .allMatch(warning -> warning.contains("is 1, but 3 was installed"));
     assertThat(cluster.kafka).isEqualTo(second);
-    files.forEach(
-        (path, content) -> {
-          if (path.startsWith("c")) {
-            assertThat(cluster.files.get(path)).as(path).isEqualTo(content);
-          }
-        });
+    files.forEach((path, content) -> {
+      if (path.startsWith("c")) {
+        assertThat(cluster.files.get(path)).as(path).isEqualTo(content);
+      }
+    });
     assertThat(cluster.clientSettings("ann")).contains(second.get("ann"));
   }
 
@@ -138,7 +137,7 @@ class RetiredCredentialsTest {
     PlanContext all = cluster.hosts.planContext();
     Host worker = cluster.hosts.host("c2");
 
-    var unused =
+    var _ =
         leaves
             ? HostKeyRetirement.ofRemoved(run, all, cluster.hosts.planContextWithout("c2"), worker)
             : HostKeyRetirement.ofRebuilt(run, all, worker);
@@ -229,7 +228,7 @@ class RetiredCredentialsTest {
   void aUserThatReturnsGetsAnotherPassword(String meanwhile) {
     cluster.install();
     String retired = cluster.kafka.get("ann");
-    var unused =
+    var _ =
         meanwhile.equals("deleted") ? cluster.hosts.remove(ANN) : cluster.hosts.set(ANN, meanwhile);
     cluster.install();
 
@@ -522,7 +521,7 @@ class RetiredCredentialsTest {
     cluster.hosts.set(SECURITY + "/encryption", "none");
     RecordingRun run = new RecordingRun(cluster.hosts, cluster);
 
-    var unused =
+    var _ =
         HostKeyRetirement.ofRebuilt(run, cluster.hosts.planContext(), cluster.hosts.host("node2"));
 
     assertThat(run.events).singleElement().asString().contains("any key that node2 had is retired");

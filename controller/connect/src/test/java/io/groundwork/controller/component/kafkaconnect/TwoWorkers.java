@@ -74,7 +74,7 @@ public final class TwoWorkers implements NodeQueries {
   public void encrypt(Path folder) {
     hosts.set(
         "/components/security", "{encryption: required, authority: '" + folder + "/authority'}");
-    var unused = hosts.preflight("security");
+    var _ = hosts.preflight("security");
   }
 
   public Map<String, String> properties(String host) {

@@ -127,11 +127,9 @@ final class BaselineValidation {
     boolean isTaken =
         inventory.with(Baseline.NAME).stream()
             .filter(other -> !other.name().equals(host.name()))
-            .anyMatch(
-                other ->
-                    Stream.of(
-                            other.name(), other.address(), Baseline.settings(other).canonicalName())
-                        .anyMatch(name::equalsIgnoreCase));
+            .anyMatch(other ->
+                Stream.of(other.name(), other.address(), Baseline.settings(other).canonicalName())
+                    .anyMatch(name::equalsIgnoreCase));
     return isTaken
         ? new Violation(
             name + " is also the name of another host", "set each host's own name in its block")
@@ -148,7 +146,7 @@ final class BaselineValidation {
 
   private static @Nullable Violation proxy(@Nullable String url) {
     try {
-      HttpProxy unused = url == null ? null : HttpProxy.parse("proxy", url);
+      var _ = url == null ? null : HttpProxy.parse("proxy", url);
       return null;
     } catch (IllegalArgumentException e) {
       return new Violation(String.valueOf(e.getMessage()), null);
@@ -166,25 +164,24 @@ final class BaselineValidation {
           .computeIfAbsent(Baseline.settings(host).repositories(), l -> new ArrayList<>())
           .add(host);
     }
-    lists.forEach(
-        (list, hosts) -> {
-          if (lists.size() == 1) {
-            RepositoryValidation.check(
-                list, hosts, inventory.file(), problems, "components", Baseline.NAME, REPOSITORIES);
-          } else {
-            for (Host host : hosts) {
-              RepositoryValidation.check(
-                  list,
-                  List.of(host),
-                  inventory.file(),
-                  problems,
-                  "hosts",
-                  host.name(),
-                  Baseline.NAME,
-                  REPOSITORIES);
-            }
-          }
-        });
+    lists.forEach((list, hosts) -> {
+      if (lists.size() == 1) {
+        RepositoryValidation.check(
+            list, hosts, inventory.file(), problems, "components", Baseline.NAME, REPOSITORIES);
+      } else {
+        for (Host host : hosts) {
+          RepositoryValidation.check(
+              list,
+              List.of(host),
+              inventory.file(),
+              problems,
+              "hosts",
+              host.name(),
+              Baseline.NAME,
+              REPOSITORIES);
+        }
+      }
+    });
   }
 
   private static @Nullable Violation clients(BaselineSettings settings) {

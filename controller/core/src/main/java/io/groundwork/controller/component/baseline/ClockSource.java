@@ -39,7 +39,7 @@ record ClockSource(Host host, NodeQueries nodeQueries) {
       return List.of();
     }
     // chrony may need ten seconds from its start, and a busy host may have missed one question.
-    QueryResult<Answer.Text> unused = chronyc("waitsync", "10", "0", "0", "1");
+    var _ = chronyc("waitsync", "10", "0", "0", "1");
     return look();
   }
 

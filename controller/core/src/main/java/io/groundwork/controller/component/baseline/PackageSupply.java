@@ -31,7 +31,7 @@ public record PackageSupply(
 
   /** Checks packages of the distribution. */
   public void check(List<Wanted> packages) {
-    Map<String, String> unused = check(packages, List.of(), offer -> Optional.empty());
+    Map<String, String> _ = check(packages, List.of(), offer -> Optional.empty());
   }
 
   /**
@@ -80,9 +80,8 @@ public record PackageSupply(
   private void warnOfRemovals(PackageOffer offer, Set<String> wanted) {
     List<String> removed =
         offer.removed().stream()
-            .filter(
-                name ->
-                    !(wanted.contains("chrony") && name.matches(Packages.Reverted.TIME_SERVICES)))
+            .filter(name ->
+                !(wanted.contains("chrony") && name.matches(Packages.Reverted.TIME_SERVICES)))
             .toList();
     if (!removed.isEmpty()) {
       new HostCheck(findings, host.name(), BaselineChecklist.PACKAGES_REMOVED)
@@ -128,10 +127,9 @@ public record PackageSupply(
   private static String vault(String path, String key, String... parts) {
     return "This CentOS has no mirrors any more. Add its vault, or your copy of it, to baseline.repositories: "
         + Stream.of(parts)
-            .map(
-                part ->
-                    "{name: vault-%s, url: 'https://vault.centos.org/%s', key: 'file:///etc/pki/rpm-gpg/RPM-GPG-KEY-%s'}"
-                        .formatted(part, path.replace("{part}", part), key))
+            .map(part ->
+                "{name: vault-%s, url: 'https://vault.centos.org/%s', key: 'file:///etc/pki/rpm-gpg/RPM-GPG-KEY-%s'}"
+                    .formatted(part, path.replace("{part}", part), key))
             .toList()
         + ".";
   }

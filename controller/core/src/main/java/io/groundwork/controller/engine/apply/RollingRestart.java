@@ -70,7 +70,7 @@ final class RollingRestart {
       turns.put(host, new CompletableFuture<>());
       ends.put(host, new CompletableFuture<>());
     }
-    CompletableFuture<Void> unused =
+    CompletableFuture<Void> _ =
         CompletableFuture.allOf(restartNeeded.values().toArray(CompletableFuture[]::new))
             .thenRunAsync(this::conduct, context.executor().threads())
             .whenComplete((done, failure) -> release(failure));
@@ -121,19 +121,17 @@ final class RollingRestart {
 
   private void conduct() {
     Set<String> waiting = new TreeSet<>();
-    restartNeeded.forEach(
-        (host, restart) -> {
-          if (HostExecutor.join(restart)) {
-            waiting.add(host);
-          }
-        });
+    restartNeeded.forEach((host, restart) -> {
+      if (HostExecutor.join(restart)) {
+        waiting.add(host);
+      }
+    });
     while (!waiting.isEmpty()) {
       List<String> order = order(waiting);
       checkGatesBeforeRestart(waiting, order.get(0));
       List<String> hosts = group(order);
-      hosts.forEach(
-          host ->
-              gateRunner.run(rollingRestartPolicy.stepsBeforeRestart(host, context.sessionPool())));
+      hosts.forEach(host ->
+          gateRunner.run(rollingRestartPolicy.stepsBeforeRestart(host, context.sessionPool())));
       hosts.forEach(host -> future(turns, host).complete(null));
       HostExecutor.awaitAll(hosts.stream().map(host -> future(ends, host)).toList());
       hosts.forEach(waiting::remove);

@@ -52,7 +52,7 @@ public record StageControl(RunContext context) implements RunControl {
 
   @Override
   public void followUp(String component, LiveStages stages, PlanContext present) {
-    var unused =
+    var _ =
         new StageRunner(context)
             .runLive(new StageList(context, Map.of(component, stages)), Timing.FOLLOW_UP, present);
   }

@@ -94,7 +94,7 @@ public final class StageRunner {
   /** Runs all stages of an install. Without drift, only gates that read or are due are checked. */
   public void install(ClusterPlan plan, StageList stages) {
     PlanContext present = plan.hasDrift() ? change(plan, stages) : verify(plan, stages);
-    var unused = runLive(stages, Timing.FOLLOW_UP, present);
+    var _ = runLive(stages, Timing.FOLLOW_UP, present);
   }
 
   private PlanContext change(ClusterPlan reviewed, StageList stages) {
@@ -140,7 +140,7 @@ public final class StageRunner {
   }
 
   private void applyPhases(ClusterPlan plan, StageList stages) {
-    var unused = stages.begin(List.of(StageList.PHASES));
+    var _ = stages.begin(List.of(StageList.PHASES));
     List<Phase> phases = plan.phaseList().phases();
     OptionalInt pause =
         stages.live().stream().flatMapToInt(each -> each.pauseBefore(phases).stream()).min();

@@ -42,18 +42,16 @@ record TakeoverFacts(List<FormerMember> members) {
       FileFact directory = node.file(place.former());
       if (directory != null && !directory.entries().isEmpty()) {
         node.answers()
-            .forEach(
-                (request, answer) ->
-                    moved(request, place.former(), place.wanted())
-                        .filter(wanted -> answer.file() != null)
-                        .ifPresent(wanted -> answers.put(wanted, answer)));
+            .forEach((request, answer) ->
+                moved(request, place.former(), place.wanted())
+                    .filter(wanted -> answer.file() != null)
+                    .ifPresent(wanted -> answers.put(wanted, answer)));
       }
     }
-    answers.replaceAll(
-        (request, answer) ->
-            isFormerDropIn(request) && !(answer instanceof UnreadablePath)
-                ? new FactAnswer.Absent()
-                : answer);
+    answers.replaceAll((request, answer) ->
+        isFormerDropIn(request) && !(answer instanceof UnreadablePath)
+            ? new FactAnswer.Absent()
+            : answer);
     return node.with(node.listeners().stream().map(this::ofOurUnit).toList(), answers, members);
   }
 
@@ -75,10 +73,9 @@ record TakeoverFacts(List<FormerMember> members) {
     return pending()
         .filter(member -> member.process() != null && member.process().pid() == socket.pid())
         .findFirst()
-        .map(
-            member ->
-                new Listener(
-                    socket.address(), socket.port(), socket.pid(), socket.process(), member.unit()))
+        .map(member ->
+            new Listener(
+                socket.address(), socket.port(), socket.pid(), socket.process(), member.unit()))
         .orElse(socket);
   }
 
@@ -87,7 +84,7 @@ record TakeoverFacts(List<FormerMember> members) {
     return pending()
         .flatMap(member -> member.data().stream())
         .filter(DataPlace::moves)
-        .sorted(Comparator.comparing(place -> place.wanted().length()))
+        .sorted(Comparator.comparingInt(place -> place.wanted().length()))
         .toList();
   }
 

@@ -74,6 +74,6 @@ final class InterruptibleWait {
    */
   synchronized void end() {
     ended = true;
-    boolean unused = Thread.interrupted();
+    var _ = Thread.interrupted();
   }
 }

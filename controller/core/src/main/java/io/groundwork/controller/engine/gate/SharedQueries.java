@@ -67,7 +67,7 @@ public final class SharedQueries implements NodeQueries {
         lock.unlock();
       }
     } finally {
-      boolean unused = next.remove(key, own);
+      var _ = next.remove(key, own);
       own.complete(answer);
     }
   }

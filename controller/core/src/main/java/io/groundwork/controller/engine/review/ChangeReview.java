@@ -254,14 +254,13 @@ public final class ChangeReview {
 
   /** Lets this work clear a cloned machine. It is no member, so no check of a cluster applies. */
   public void clearClone(Runnable work) {
-    boolean unused =
+    boolean _ =
         context
             .sessionPool()
-            .allowChangesDuring(
-                () -> {
-                  work.run();
-                  return true;
-                });
+            .allowChangesDuring(() -> {
+              work.run();
+              return true;
+            });
   }
 
   private OlderInventory warnIfOlder(PlanContext hosts, @Nullable IntendedChange change) {

@@ -97,23 +97,22 @@ record RecordableMarks(
       String path = each.directory().path();
       if (!recorded.getOrDefault(key, List.of()).contains(path)) {
         marks.computeIfPresent(
-            key, (unused, paths) -> paths.stream().filter(other -> !other.equals(path)).toList());
+            key, (_, paths) -> paths.stream().filter(other -> !other.equals(path)).toList());
       }
     }
     marks.values().removeIf(List::isEmpty);
     marks.keySet().removeIf(key -> isUnreviewed(key) && InstalledHost.isSetting(key));
-    recorded.forEach(
-        (key, old) -> {
-          if (isUnreviewed(key)) {
-            marks.merge(
-                key,
-                old,
-                (now, unused) ->
-                    key.endsWith(InstalledHost.DIRECTORIES)
-                        ? Stream.concat(old.stream(), now.stream()).distinct().toList()
-                        : now);
-          }
-        });
+    recorded.forEach((key, old) -> {
+      if (isUnreviewed(key)) {
+        marks.merge(
+            key,
+            old,
+            (now, _) ->
+                key.endsWith(InstalledHost.DIRECTORIES)
+                    ? Stream.concat(old.stream(), now.stream()).distinct().toList()
+                    : now);
+      }
+    });
     return marks;
   }
 
@@ -142,9 +141,8 @@ record RecordableMarks(
             .map(each -> each.directory().path())
             .filter(
                 path -> own.state(path).filter(now -> now.content() != Content.FILLED).isPresent())
-            .forEach(
-                path ->
-                    mountPoints.computeIfAbsent(host.name(), name -> new ArrayList<>()).add(path));
+            .forEach(path ->
+                mountPoints.computeIfAbsent(host.name(), name -> new ArrayList<>()).add(path));
       }
       return new UncheckedDisks(mountPoints);
     }
@@ -173,22 +171,20 @@ record RecordableMarks(
               .flatMap(mark -> mark.getValue().stream())
               .toList();
       Map<String, List<String>> rest = new TreeMap<>(marks);
-      rest.replaceAll(
-          (key, values) ->
-              key.endsWith(DIRECTORIES)
-                  ? values.stream()
-                      .filter(path -> known.contains(path) || !overlaps(host, path))
-                      .toList()
-                  : values);
+      rest.replaceAll((key, values) ->
+          key.endsWith(DIRECTORIES)
+              ? values.stream()
+                  .filter(path -> known.contains(path) || !overlaps(host, path))
+                  .toList()
+              : values);
       rest.values().removeIf(List::isEmpty);
       return rest;
     }
 
     private boolean overlaps(String host, String path) {
       return mountPoints.getOrDefault(host, List.of()).stream()
-          .anyMatch(
-              mount ->
-                  PathFileSystem.isWithin(path, mount) || PathFileSystem.isWithin(mount, path));
+          .anyMatch(mount ->
+              PathFileSystem.isWithin(path, mount) || PathFileSystem.isWithin(mount, path));
     }
   }
 }

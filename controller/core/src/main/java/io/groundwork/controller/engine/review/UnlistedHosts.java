@@ -73,12 +73,11 @@ final class UnlistedHosts {
     }
     List<InstalledHost> unlisted = new ArrayList<>();
     new TreeMap<>(written)
-        .forEach(
-            (name, address) -> {
-              if (listed.add(address)) {
-                unlisted.add(InstalledHost.blank(name, address));
-              }
-            });
+        .forEach((name, address) -> {
+          if (listed.add(address)) {
+            unlisted.add(InstalledHost.blank(name, address));
+          }
+        });
     return unlisted;
   }
 
@@ -202,7 +201,7 @@ final class UnlistedHosts {
         .max(
             Comparator.comparing(
                     (Host host) -> new InstalledMachine(hosts.facts(host)).isInstalled())
-                .thenComparing(host -> members(host).count()))
+                .thenComparingLong(host -> members(host).count()))
         .orElseThrow();
   }
 

@@ -53,12 +53,11 @@ public record Timeline(boolean dense, List<Band> bands, List<Tick> ticks) {
     hosts.forEach(host -> by.put(host, new ArrayList<>()));
     spans.forEach(span -> by.computeIfAbsent(span.host(), h -> new ArrayList<>()).add(span));
     List<Band> bands = new ArrayList<>();
-    by.forEach(
-        (host, own) -> {
-          if (!own.isEmpty()) {
-            bands.add(new Band(host.isEmpty() ? "whole cluster" : host, host, lanes(own, whole)));
-          }
-        });
+    by.forEach((host, own) -> {
+      if (!own.isEmpty()) {
+        bands.add(new Band(host.isEmpty() ? "whole cluster" : host, host, lanes(own, whole)));
+      }
+    });
     return new Timeline(bands.size() > ROOMY, bands, ticks(whole));
   }
 
@@ -68,7 +67,7 @@ public record Timeline(boolean dense, List<Band> bands, List<Tick> ticks) {
       List<List<WorkSpan>> packed = new ArrayList<>();
       spans.stream()
           .filter(span -> kinds.contains(span.kind()))
-          .sorted(Comparator.comparingLong(WorkSpan::begin).thenComparing(WorkSpan::end))
+          .sorted(Comparator.comparingLong(WorkSpan::begin).thenComparingLong(WorkSpan::end))
           .forEach(span -> pack(span, packed));
       for (List<WorkSpan> row : packed) {
         lanes.add(new Lane(name(kinds), bars(row, spans, whole)));

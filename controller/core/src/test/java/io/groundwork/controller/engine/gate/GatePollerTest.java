@@ -48,7 +48,7 @@ class GatePollerTest {
 
   @Test
   void theIntervalGrowsFromFiftyMillisecondsToOneSecond() throws InterruptedException {
-    Verdict unused = await(n -> new NotYet("no"));
+    Verdict _ = await(n -> new NotYet("no"));
     assertThat(ticker.waits().get(0)).isEqualTo(Duration.ofMillis(50));
     assertThat(ticker.waits()).allMatch(w -> w.compareTo(Duration.ofSeconds(1)) <= 0);
     assertThat(ticker.waits()).contains(Duration.ofSeconds(1));
@@ -90,13 +90,11 @@ class GatePollerTest {
 
   @Test
   void anInterruptEndsTheWaitAtOnce() {
-    assertThatThrownBy(
-            () ->
-                await(
-                    n -> {
-                      Thread.currentThread().interrupt();
-                      return new NotYet("no");
-                    }))
+    assertThatThrownBy(() ->
+            await(n -> {
+              Thread.currentThread().interrupt();
+              return new NotYet("no");
+            }))
         .isInstanceOf(InterruptedException.class);
     assertThat(polls).isEqualTo(1);
   }

@@ -37,7 +37,7 @@ class WaitNotesTest {
             null,
             () -> new Verdict.NotYet("bad password=geheim"));
 
-    Verdict unused =
+    Verdict _ =
         new GatePoller(ticker, (host, query) -> new Answer.Text(""), events, s -> Optional.empty())
             .await(
                 gate,

@@ -140,7 +140,7 @@ public final class BrowserTab extends OpenPage implements AutoCloseable {
     List<ProcessHandle> children = process.descendants().toList();
     process.getOutputStream().close();
     try {
-      boolean unused = process.waitFor(10, TimeUnit.SECONDS);
+      var _ = process.waitFor(10, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

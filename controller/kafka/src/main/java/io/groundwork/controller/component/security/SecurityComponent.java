@@ -79,7 +79,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     }
     AuthorityFolder folder = AuthorityFolder.of(inventory);
     try {
-      String unused = folder.passwords().password("", "");
+      var _ = folder.passwords().password("", "");
       return Optional.empty();
     } catch (InvalidInputException | IOException e) {
       return Optional.of("passwords.key in " + folder.path() + " is missing or damaged");
@@ -109,10 +109,8 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     settings.check(host -> UserValidation.anonymous(inventory, host), "anonymous");
     settings.check(host -> UserValidation.mechanisms(inventory, host), "mechanisms");
     GivenCertificates.of(inventory)
-        .ifPresent(
-            given ->
-                settings.check(
-                    host -> host.has(BROKER) ? given.check(host) : null, "certificates"));
+        .ifPresent(given ->
+            settings.check(host -> host.has(BROKER) ? given.check(host) : null, "certificates"));
     for (String key :
         List.of("scram_port", "certificate_port", "controller_port", "zookeeper_port")) {
       settings.check(host -> conflict(inventory, host, key), key);
@@ -127,10 +125,9 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
             .filter(other -> !other.equals(port) && other.port() == port.port())
             .findFirst()
             .map(other -> new Violation("the same port as " + other.setting(), "another port"))
-            .orElseGet(
-                () ->
-                    PortConflict.check(
-                        inventory, host, NAME, port.port(), owner -> portHint(inventory, owner)));
+            .orElseGet(() ->
+                PortConflict.check(
+                    inventory, host, NAME, port.port(), owner -> portHint(inventory, owner)));
       }
     }
     return null;
@@ -225,10 +222,9 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   private static List<Path> requestedKeys(Inventory inventory) {
     Path base = inventory.file().toAbsolutePath().resolveSibling("");
     return inventory.with(NAME).stream()
-        .flatMap(
-            host ->
-                Stream.ofNullable(host.settings(NAME, SecuritySettings.class).certificates())
-                    .map(folder -> LocalPaths.resolve(folder, base).resolve(host.name() + ".key")))
+        .flatMap(host ->
+            Stream.ofNullable(host.settings(NAME, SecuritySettings.class).certificates())
+                .map(folder -> LocalPaths.resolve(folder, base).resolve(host.name() + ".key")))
         .toList();
   }
 
@@ -237,10 +233,9 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     for (Host host : planContext.hostsWith(NAME)) {
       EncryptedServices.started(planContext, host)
-          .forEach(
-              service ->
-                  AuthorityCheck.of(planContext, findings)
-                      .checkRunning(host, new HostIdentity(service)));
+          .forEach(service ->
+              AuthorityCheck.of(planContext, findings)
+                  .checkRunning(host, new HostIdentity(service)));
     }
   }
 
@@ -269,9 +264,8 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     for (Host host : planContext.hostsWith(NAME)) {
       EncryptedServices.started(planContext, host).stream()
           .limit(1)
-          .forEach(
-              service ->
-                  CertificateExpiry.check(planContext, host, new HostIdentity(service), findings));
+          .forEach(service ->
+              CertificateExpiry.check(planContext, host, new HostIdentity(service), findings));
     }
   }
 

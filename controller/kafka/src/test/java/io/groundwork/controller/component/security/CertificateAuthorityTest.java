@@ -121,15 +121,14 @@ class CertificateAuthorityTest {
         (SSLServerSocket) context(server, trusted).getServerSocketFactory().createServerSocket(0)) {
       listening.setNeedClientAuth(true);
       CompletableFuture<Void> accepted =
-          CompletableFuture.runAsync(
-              () -> {
-                try (SSLSocket socket = (SSLSocket) listening.accept()) {
-                  socket.startHandshake();
-                  int unused = socket.getInputStream().read();
-                } catch (IOException e) {
-                  // The client sees the reason.
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (SSLSocket socket = (SSLSocket) listening.accept()) {
+              socket.startHandshake();
+              var _ = socket.getInputStream().read();
+            } catch (IOException e) {
+              // The client sees the reason.
+            }
+          });
       try (SSLSocket socket =
           (SSLSocket)
               context(client, trusted)

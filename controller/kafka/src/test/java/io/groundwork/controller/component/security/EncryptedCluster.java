@@ -13,7 +13,6 @@ import io.groundwork.controller.component.kafka.accounts.ClientFiles;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class EncryptedCluster {
     this.folder = folder;
     cluster.set(SECURITY, "{encryption: required, authority: " + folder + "}");
     cluster.set(SECURITY + "/users", "{app: {login: certificate}, web: {login: certificate}}");
-    List<Finding> unused = cluster.preflight(SecuritySettings.NAME);
+    var _ = cluster.preflight(SecuritySettings.NAME);
   }
 
   /** Returns three hosts with brokers and controllers, whose authority is in this folder. */

@@ -68,7 +68,7 @@ class GivenCertificatesTest {
 
   private void run(String script) throws Exception {
     Files.writeString(folder.resolve("word"), "pä ss$\n");
-    String unused = CompanyAuthority.run(folder, script);
+    var _ = CompanyAuthority.run(folder, script);
   }
 
   private String problem() {
@@ -234,7 +234,7 @@ class GivenCertificatesTest {
   })
   void theWarningGoesByTheShareOfLifeThatIsLeft(int from, int until, String problem)
       throws Exception {
-    X509Certificate unused = issue(issuing, ec, new Days(from, until));
+    var _ = issue(issuing, ec, new Days(from, until));
     assertThat(problem()).startsWith(problem);
     assertThat(problem().isEmpty()).isEqualTo(problem.isEmpty());
   }
@@ -250,7 +250,7 @@ class GivenCertificatesTest {
 
   @Test
   void whatClientsWouldRefuseIsRefused() throws Exception {
-    X509Certificate unused = issue(CompanyAuthority.root("Root"), ec, Days.YEAR);
+    var _ = issue(CompanyAuthority.root("Root"), ec, Days.YEAR);
     assertThat(problem()).contains("cannot be used with authority.crt", "issuer CN=Root");
 
     CompanyAuthority tooDeep = issuing.intermediate("Deep", rsa, Days.DECADE);
@@ -306,7 +306,7 @@ class GivenCertificatesTest {
           EXPORT -passout pass:                                  | W node1.p12 is ignored, because there is node1.crt
           """)
   void badFilesAreNamed(String damage, String problem) throws Exception {
-    X509Certificate unused = issue(issuing, rsa, Days.YEAR);
+    var _ = issue(issuing, rsa, Days.YEAR);
     run(
         damage
             .replace("EXPORT", EXPORT)

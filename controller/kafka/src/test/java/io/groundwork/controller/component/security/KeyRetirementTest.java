@@ -144,7 +144,7 @@ class KeyRetirementTest {
     renew();
     run.availabilityRisks.add(RISK);
     run.hasTransitions = true;
-    var unused = target();
+    var _ = target();
     assertThatThrownBy(() -> run.runAll(keys, Timing.FOLLOW_UP)).hasMessageContaining(RISK.seen());
     assertThat(applied).isEmpty();
   }

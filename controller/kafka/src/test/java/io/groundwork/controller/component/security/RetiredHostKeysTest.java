@@ -8,7 +8,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.component.security.ClusterKeys.Reason;
 import io.groundwork.controller.fixture.ReleasedSamples;
-import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import java.io.IOException;
@@ -177,7 +176,7 @@ class RetiredHostKeysTest {
     for (String end : List.of(".key", ".crt")) {
       Files.move(folder.resolve("authority" + end), folder.resolve("former" + end));
     }
-    List<Finding> unused = cluster.hosts().preflight("security");
+    var _ = cluster.hosts().preflight("security");
     TlsParty reloaded = cluster.reloaded("node1", BROKER);
     assertThat(List.of(oldMember, oldClient, cluster.client("app")))
         .allMatch(party -> party.reaches(reloaded));

@@ -33,7 +33,7 @@ class EncryptedEnsembleTest {
   @BeforeEach
   void createAuthority() {
     encryption("required");
-    List<Finding> unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
   }
 
   private void encryption(String encryption) {

@@ -101,7 +101,7 @@ record ManifestReady(
             .map(Workload::new)
             .filter(ManifestReady::isPending)
             .map(workload -> explain(workload, secrets, once, next))
-            .sorted(Comparator.comparing(ManifestReady::certainty).reversed())
+            .sorted(Comparator.comparingInt(ManifestReady::certainty).reversed())
             .toList();
     if (pending.isEmpty()) {
       return new Verdict.Pass("no workload or Job is pending");

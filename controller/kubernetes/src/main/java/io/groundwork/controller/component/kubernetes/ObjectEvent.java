@@ -27,17 +27,16 @@ record ObjectEvent(String uid, boolean isWarning, String reason, String message,
     return ObjectRow.list(nodeQueries, controlPlane, "events", namespace, "", PATHS)
         .orElse(List.of())
         .stream()
-        .map(
-            row ->
-                new ObjectEvent(
-                    row.text(".involvedObject.uid"),
-                    row.text(".type").equals("Warning"),
-                    row.text(".reason"),
-                    row.text(".message").replace("(combined from similar events): ", ""),
-                    row.time(".lastTimestamp", ".eventTime", ".series.lastObservedTime")))
+        .map(row ->
+            new ObjectEvent(
+                row.text(".involvedObject.uid"),
+                row.text(".type").equals("Warning"),
+                row.text(".reason"),
+                row.text(".message").replace("(combined from similar events): ", ""),
+                row.time(".lastTimestamp", ".eventTime", ".series.lastObservedTime")))
         // Most times have only seconds, and a failure follows its attempt.
         .sorted(
-            Comparator.comparing((ObjectEvent event) -> event.time.getEpochSecond())
+            Comparator.comparingLong((ObjectEvent event) -> event.time.getEpochSecond())
                 .thenComparing(ObjectEvent::isWarning)
                 .reversed())
         .toList();

@@ -60,38 +60,34 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
     Optional<PodCause> creation = creation(owners.get(0), pods, events);
     workload
         .failures()
-        .filter(
-            condition ->
-                creation.isEmpty() || !condition.path("reason").asText().equals("FailedCreate"))
+        .filter(condition ->
+            creation.isEmpty() || !condition.path("reason").asText().equals("FailedCreate"))
         .map(condition -> PodCause.open(PodState.words(condition)).text())
         .distinct()
         .forEach(text::add);
-    creation.ifPresent(
-        cause -> {
-          text.add(cause.text() + (cause.seen().isBefore(since) ? " (before this run)" : ""));
-          causes.put(owners.get(0), cause);
-        });
+    creation.ifPresent(cause -> {
+      text.add(cause.text() + (cause.seen().isBefore(since) ? " (before this run)" : ""));
+      causes.put(owners.get(0), cause);
+    });
     Map<String, List<String>> names = new LinkedHashMap<>();
     for (PodState pod : unready(workload, pods, events, since)) {
       PodCause cause = cause(workload, pod, owners.get(0));
       names.computeIfAbsent(cause.text(), each -> new ArrayList<>()).add(pod.row().text(NAME));
       causes.put(pod.row().text(UID), cause);
     }
-    names.forEach(
-        (cause, of) ->
-            text.add(
-                "pod "
-                    + of.get(0)
-                    + (of.size() == 1 ? "" : " (and " + (of.size() - 1) + " more)")
-                    + cause));
+    names.forEach((cause, of) ->
+        text.add(
+            "pod "
+                + of.get(0)
+                + (of.size() == 1 ? "" : " (and " + (of.size() - 1) + " more)")
+                + cause));
     causes
         .values()
-        .removeIf(
-            cause ->
-                cause.outlook() == Outlook.OPEN
-                    || !workload.isObserved()
-                    || awaitedSecrets.stream()
-                        .anyMatch(name -> cause.text().contains("secret \"" + name + '"')));
+        .removeIf(cause ->
+            cause.outlook() == Outlook.OPEN
+                || !workload.isObserved()
+                || awaitedSecrets.stream()
+                    .anyMatch(name -> cause.text().contains("secret \"" + name + '"')));
     return verdict(text.toString(), causes);
   }
 
@@ -107,21 +103,17 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
                 .map(millis -> Instant.ofEpochMilli(millis.value()))
                 .optional();
     Map<String, Duration> refusals = new HashMap<>();
-    clock.ifPresent(
-        now -> {
-          Predicate<PodCause> lacks = cause -> cause.outlook() == Outlook.LACKING;
-          if (causes.values().stream().anyMatch(lacks)
-              && new ClusterActivity(controlPlane, nodeQueries, now).isUnderWay()) {
-            causes.values().removeIf(lacks);
-          }
-          causes.forEach(
-              (uid, cause) ->
-                  refusals.put(
-                      uid,
-                      cause.seen().isAfter(now)
-                          ? Duration.ZERO
-                          : Duration.between(cause.seen(), now)));
-        });
+    clock.ifPresent(now -> {
+      Predicate<PodCause> lacks = cause -> cause.outlook() == Outlook.LACKING;
+      if (causes.values().stream().anyMatch(lacks)
+          && new ClusterActivity(controlPlane, nodeQueries, now).isUnderWay()) {
+        causes.values().removeIf(lacks);
+      }
+      causes.forEach((uid, cause) ->
+          refusals.put(
+              uid,
+              cause.seen().isAfter(now) ? Duration.ZERO : Duration.between(cause.seen(), now)));
+    });
     return new Verdict.NotYet(text, "", refusals);
   }
 
@@ -133,7 +125,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
           .orElse(List.of())
           .stream()
           .filter(set -> set.text(OWNER).equals(workload.row().text(UID)))
-          .sorted(Comparator.comparing(set -> -set.json(REVISION).asLong()))
+          .sorted(Comparator.comparingLong(set -> -set.json(REVISION).asLong()))
           .forEach(set -> owners.add(set.text(UID)));
     }
     owners.add(workload.row().text(UID));
@@ -147,12 +139,11 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
         .filter(event -> event.uid().equals(owner) && event.reason().equals("FailedCreate"))
         .findFirst()
         .filter(event -> pods.stream().allMatch(pod -> pod.time(CREATED).isBefore(event.time())))
-        .map(
-            event ->
-                new PodCause(
-                    event.text(),
-                    FORBIDDEN.test(event.message()) ? Outlook.REFUSED : Outlook.LACKING,
-                    event.time()));
+        .map(event ->
+            new PodCause(
+                event.text(),
+                FORBIDDEN.test(event.message()) ? Outlook.REFUSED : Outlook.LACKING,
+                event.time()));
   }
 
   /** Returns the newest pods that are not ready. Evicted ones stay for months, and say nothing. */
@@ -160,17 +151,14 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
       Workload workload, List<ObjectRow> pods, List<ObjectEvent> events, Instant since) {
     return pods.stream()
         .sorted(Comparator.comparing((ObjectRow pod) -> pod.time(CREATED)).reversed())
-        .map(
-            pod ->
-                new PodState(
-                    pod,
-                    events,
-                    !pod.time(CREATED).isBefore(since),
-                    parameters -> log(pod, parameters)))
-        .filter(
-            pod ->
-                !pod.isFine()
-                    && (pod.isNew() || workload.is("Job") || !pod.phase().equals("Failed")))
+        .map(pod ->
+            new PodState(
+                pod,
+                events,
+                !pod.time(CREATED).isBefore(since),
+                parameters -> log(pod, parameters)))
+        .filter(pod ->
+            !pod.isFine() && (pod.isNew() || workload.is("Job") || !pod.phase().equals("Failed")))
         .limit(MOST_PODS)
         .toList();
   }

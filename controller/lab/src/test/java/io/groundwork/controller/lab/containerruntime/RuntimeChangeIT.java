@@ -123,7 +123,7 @@ class RuntimeChangeIT {
     kubectl("rollout status deployment shop --timeout=2m");
     lab.awaitPort(inventory().get("/hosts/node1/address") + ":30080");
     URL shop = new URL("http://" + inventory().get("/hosts/node1/address") + ":30080/health");
-    var unused = client.scheduleWithFixedDelay(() -> request(shop), 0, 200, TimeUnit.MILLISECONDS);
+    var _ = client.scheduleWithFixedDelay(() -> request(shop), 0, 200, TimeUnit.MILLISECONDS);
   }
 
   private void request(URL shop) {

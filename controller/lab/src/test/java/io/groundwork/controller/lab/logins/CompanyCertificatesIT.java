@@ -45,7 +45,7 @@ class CompanyCertificatesIT {
 
   @AfterEach
   void stopTheStoresAgent() throws Exception {
-    String unused = CompanyAuthority.run(folder, STORE + "gpgconf --kill all");
+    var _ = CompanyAuthority.run(folder, STORE + "gpgconf --kill all");
   }
 
   @Test
@@ -106,7 +106,7 @@ class CompanyCertificatesIT {
   private void export(KeyPair keys, X509Certificate own, CompanyAuthority issuing)
       throws Exception {
     CompanyAuthority.write(folder, "plain", keys, own, issuing.certificate());
-    String unused =
+    var _ =
         CompanyAuthority.run(
             folder,
             "echo export-password >node1.password; openssl pkcs12 -export -inkey plain.key -in plain.crt"
@@ -114,7 +114,7 @@ class CompanyCertificatesIT {
   }
 
   private void fillStore() throws Exception {
-    String unused =
+    var _ =
         CompanyAuthority.run(
             folder,
             STORE

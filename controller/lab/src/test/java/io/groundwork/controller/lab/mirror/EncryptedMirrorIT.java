@@ -117,7 +117,7 @@ class EncryptedMirrorIT {
 
   /** A consumer keeps the fail-over waiting, and Ctrl-C ends it before the mirror stops. */
   private void giveUp(NumberedTopics source) throws ExecutionException, InterruptedException {
-    try (var unused = source.join("orders-far", MirrorOrders.TOPIC)) {
+    try (var _ = source.join("orders-far", MirrorOrders.TOPIC)) {
       RunningCommand waiting = sites.start(sites.standby, "failover", "prod", "--yes");
       waiting.awaitOutput(Pattern.compile("stop the consumers of the groups orders-far"));
       assertDenied(source);

@@ -130,7 +130,7 @@ class MonitoringIT {
   }
 
   private void aZooKeeperMemberStops() throws Exception {
-    try (var unused = sites.console(sites.prod, tab)) {
+    try (var _ = sites.console(sites.prod, tab)) {
       tab.awaitText(SETTLED, "header", "Healthy", "3 of 3 machines", "partitions");
       assertThat(tab.text("#machines").split("★ leader", -1))
           .as("ZooKeeper's leader, and the controller")
@@ -147,7 +147,7 @@ class MonitoringIT {
 
   /** Kafka's average of idle handlers takes 100 s to fall. Other faults use that time. */
   private void theSourceHangs() throws Exception {
-    try (var unused = sourceDisk.hang()) {
+    try (var _ = sourceDisk.hang()) {
       writeAnOrder();
       assertAll(
           this::aDiskFillsUp,
@@ -200,7 +200,7 @@ class MonitoringIT {
                 new NewTopic("strict", 1, (short) 3).configs(Map.of("min.insync.replicas", "3"))))
         .all()
         .get();
-    try (var unused = sites.console(sites.standby, tab)) {
+    try (var _ = sites.console(sites.standby, tab)) {
       tab.awaitText(SETTLED, "header", "Healthy", "3 of 3 machines", "partitions");
       tab.awaitText(SETTLED, "#clusters", "kafka-connect", "connectors", "mirror prod");
       follow("Topics", "#table-topics", "orders");

@@ -83,7 +83,7 @@ class FullDiskIT {
   }
 
   private void aTopicIsGivenUp() {
-    var unused = fill("junk");
+    var _ = fill("junk");
     anEnlargedDiskIsNotBlamed();
 
     assertThat(run(3, "install")).contains("the disk is full", "docs/runbooks/runbook-disk.md");

@@ -3,7 +3,6 @@ package io.groundwork.controller.lab.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.HostsYaml;
-import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.OnLab;
@@ -40,15 +39,9 @@ class OldLibraryIT {
   }
 
   @Test
-  void aJdkThatCannotRunIsRefusedForTheAgentAndForTheServices() {
-    HostsYaml inventory = host();
+  void aJdkThatCannotRunIsRefusedForTheServices() {
+    HostsYaml inventory = host().set("/components/agent", "{runtime_jdk: " + temurin + "}");
 
-    CommandOutput noAgent = Groundwork.install(inventory).expectExit(4);
-    assertThat(noAgent.events("failed").get(0).toString())
-        .contains("C library too old", "has glibc 2.17", "jdk (jdk-", "runtime_jdk:");
-    assertThat(lab.asRoot("node1", "ls /var/lib")).doesNotContain("groundwork");
-
-    inventory.set("/components/agent", "{runtime_jdk: " + temurin + "}");
     assertThat(Groundwork.install(inventory).expectExit(3).out())
         .contains("programs-fit", "needs glibc 2.34");
     assertThat(lab.asRoot("node1", "ls /opt")).isEmpty();

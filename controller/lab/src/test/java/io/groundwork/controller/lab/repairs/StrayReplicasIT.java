@@ -87,7 +87,7 @@ class StrayReplicasIT {
     stopAndFill();
     List<String> deleted = Stream.concat(Stream.of("logs"), Stream.of(others)).toList();
     // With ZooKeeper, the answer may wait for the stopped broker.
-    var unused = clients.admin.deleteTopics(deleted);
+    var _ = clients.admin.deleteTopics(deleted);
     clients.awaitGone("logs");
 
     assertThat(run(3, "plan"))

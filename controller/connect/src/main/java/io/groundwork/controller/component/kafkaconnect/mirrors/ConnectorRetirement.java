@@ -87,7 +87,7 @@ record ConnectorRetirement(Workers workers, String connector) implements Step {
     if (result.isAnswered() && change instanceof ConnectQuery.SetState) {
       // Each further request would make the workers rebalance again. The next attempt reads the
       // result.
-      QueryResult<?> unused =
+      var _ =
           nodeChanges.ask(
               cluster.host(),
               new ConnectQuery.Await(

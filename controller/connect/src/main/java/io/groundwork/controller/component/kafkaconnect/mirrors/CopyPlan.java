@@ -126,24 +126,22 @@ final class CopyPlan {
     if (!settings.isEmpty()) {
       changes.add(new TopicChange(name, false, null, null, settings));
     }
-    settings.forEach(
-        (key, value) ->
-            drift.add(
-                new Difference(
-                    name + " " + TopicWords.key(key),
-                    shown(key, copy.values().getOrDefault(key, "-1")),
-                    shown(key, value))));
+    settings.forEach((key, value) ->
+        drift.add(
+            new Difference(
+                name + " " + TopicWords.key(key),
+                shown(key, copy.values().getOrDefault(key, "-1")),
+                shown(key, value))));
     rules
         .statedTooLow(name, source, copy)
-        .forEach(
-            key ->
-                statedTooLow.add(
-                    name
-                        + " ("
-                        + key
-                        + ", in the source "
-                        + shown(key, Long.toString(source.limit(key)))
-                        + ")"));
+        .forEach(key ->
+            statedTooLow.add(
+                name
+                    + " ("
+                    + key
+                    + ", in the source "
+                    + shown(key, Long.toString(source.limit(key)))
+                    + ")"));
   }
 
   private static String cleanup(TopicConfigs topic) {
@@ -234,7 +232,7 @@ final class CopyPlan {
   Verdict apply(NodeChanges nodeChanges) throws IOException {
     Brokers brokers = mirror.workers().brokers();
     for (List<TopicChange> batch : TopicReader.batches(changes)) {
-      var unused =
+      var _ =
           nodeChanges
               .change(
                   brokers.queryHost(),

@@ -160,10 +160,8 @@ public final class CopyStages implements LiveStages {
             .toList();
     Runnable steps =
         () -> {
-          mirrors.forEach(
-              mirror ->
-                  run.run(
-                      new CopyStep(mirror, nodeChanges -> repair(mirror, timing, nodeChanges))));
+          mirrors.forEach(mirror ->
+              run.run(new CopyStep(mirror, nodeChanges -> repair(mirror, timing, nodeChanges))));
           isOutdated = true;
           finish(timing);
         };
@@ -226,7 +224,7 @@ public final class CopyStages implements LiveStages {
     } else {
       return;
     }
-    var unused = nodeChanges.change(cluster.host(), change).orThrow();
+    var _ = nodeChanges.change(cluster.host(), change).orThrow();
     if (present.connector().state() == running.state()) {
       var unusedState =
           nodeChanges

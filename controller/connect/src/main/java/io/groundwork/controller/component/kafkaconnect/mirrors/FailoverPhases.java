@@ -5,7 +5,6 @@ import io.groundwork.agent.mirror.GroupPosition;
 import io.groundwork.agent.mirror.MirrorRecord;
 import io.groundwork.agent.mirror.MirrorRecord.Failover;
 import io.groundwork.agent.mirror.NameSample;
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.MirrorAnswer;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.controller.component.Gate;
@@ -173,7 +172,7 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
     Question readBack =
         nodeQueries -> {
           for (List<GroupPosition> page : pages) {
-            Answer.Text unused =
+            var _ =
                 nodeQueries
                     .ask(
                         mirror.host(),
@@ -186,12 +185,11 @@ public record FailoverPhases(Mirror mirror, MirrorRecord stored) {
         steps(
             "Groups",
             pages.stream()
-                .<Step>map(
-                    page ->
-                        new ConnectStep(
-                            "groups set",
-                            mirror.host(),
-                            new MirrorQuery.SetPositions(target, page, Mirror.QUERY_MILLIS)))
+                .<Step>map(page ->
+                    new ConnectStep(
+                        "groups set",
+                        mirror.host(),
+                        new MirrorQuery.SetPositions(target, page, Mirror.QUERY_MILLIS)))
                 .toList()),
         gate("Read back", new FailoverGate("groups read back", false, readBack)));
   }

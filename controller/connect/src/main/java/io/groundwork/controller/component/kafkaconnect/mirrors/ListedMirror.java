@@ -93,7 +93,7 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
   public List<Path> clientFiles() {
     List<Path> files = new ArrayList<>();
     try {
-      var unused = SourceLogin.ofClientFile(this, files::add);
+      var _ = SourceLogin.ofClientFile(this, files::add);
     } catch (IOException e) {
       throw new InvalidInputException(
           place(), String.valueOf(e.getMessage()), "Correct its client file.");
@@ -105,13 +105,11 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
   Optional<LoadResult> loadSource() {
     String user = Objects.requireNonNullElse(settings.from().user(), "");
     return Optional.ofNullable(settings.from().inventory())
-        .map(
-            file ->
-                inventory
-                    .once(SOURCES)
-                    .computeIfAbsent(
-                        name,
-                        key -> load(file, "components", SecuritySettings.NAME, "users", user)));
+        .map(file ->
+            inventory
+                .once(SOURCES)
+                .computeIfAbsent(
+                    name, key -> load(file, "components", SecuritySettings.NAME, "users", user)));
   }
 
   /** Returns the inventory of the source; empty if there is none, or it has errors. */

@@ -47,7 +47,7 @@ class AccountStagesTest {
         "/components/security",
         "{encryption: required, authority: %s/ca, users: {ops: {login: certificate}}}"
             .formatted(folder));
-    List<Finding> unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     new Kafka4Install(cluster).complete("node1", "node2", "node3");
     run =
         new RecordingRun(

@@ -49,7 +49,7 @@ public final class ConnectorCluster implements NodeQueries {
     hosts.set(
         "/components/security",
         "{encryption: required, authority: '" + folder.resolve("authority") + "'}");
-    var unused = hosts.preflight("security");
+    var _ = hosts.preflight("security");
   }
 
   /** Adds a running connector, whatever its tasks do. */

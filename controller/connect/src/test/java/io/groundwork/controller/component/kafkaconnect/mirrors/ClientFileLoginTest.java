@@ -37,7 +37,7 @@ class ClientFileLoginTest {
         "{encryption: required, authority: '"
             + folder.resolve("authority")
             + "', users: {mirror: {login: certificate}}}");
-    var unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     pem =
         Objects.requireNonNull(
             ClientFiles.of(cluster.inventory(), "mirror", folder).get("client.pem"));

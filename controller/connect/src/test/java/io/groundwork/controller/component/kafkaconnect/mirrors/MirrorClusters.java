@@ -138,10 +138,10 @@ public final class MirrorClusters implements NodeQueries {
         """
         {encryption: required, authority: '%s', users: {
           mirror: {topics: {orders: [read, describe_configs]}, groups: [orders-*]},
-          shop: {topics: {ord*: [read, write]}, groups: [orders-shop]}}}"""
+          shop: {topics: {ord*: [read, write]}, groups: [orders-shop]}}}\
+        """
             .formatted(folder.resolve("old-authority"));
-    var unused =
-        PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
+    var _ = PlanContextBuilder.kafka4().set("/components/security", security).preflight("security");
     save("old", source.set("/components/security", security));
     standby.set(PROD + "/from/user", "mirror");
     install();
@@ -212,48 +212,46 @@ public final class MirrorClusters implements NodeQueries {
 
   private Answer read(NodeQuery<?> query) {
     MirrorRecord present = stored;
-    if (query instanceof MirrorQuery.ReadTarget) {
-      return new MirrorAnswer.Target(
-          "target-id", present == null ? Map.of() : Map.of("prod", present), NameSample.NONE);
-    } else if (query instanceof MirrorQuery.ReadSource read) {
-      return sources.getOrDefault(
-          read.source().servers(), new MirrorAnswer.Source("source-id", Map.of(), List.of()));
-    } else if (query instanceof MirrorQuery.Compare) {
-      return new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
-    } else if (query instanceof MirrorQuery.ReadConfigs read) {
-      boolean isAccount = read.cluster().properties().toString().contains(MESSAGES);
-      List<String> seen =
-          topics.stream()
-              .filter(read.selection()::hasTopic)
-              .filter(topic -> !isAccount || !hiddenCopies.contains(topic))
-              .toList();
-      return new MirrorAnswer.Configs(
-          List.of(
-              new MirrorAnswer.Configs.TopicGroup(new TopicConfigs(1, Map.of(), List.of()), seen)));
-    } else if (query instanceof MirrorQuery.ReadBacklog) {
-      return NOTHING;
-    } else if (query instanceof MirrorQuery.WatchClients) {
-      return new MirrorAnswer.Clients(NameSample.NONE, NameSample.NONE, NameSample.NONE, "same");
-    } else if (query instanceof MirrorQuery.Translate) {
-      return positions(0, Basis.COMPARED);
-    } else if (query instanceof MirrorQuery.PlanBlock) {
-      return new MirrorAnswer.BlockScope(NameSample.of(List.of("orders")), NameSample.NONE);
-    } else if (query instanceof MirrorQuery.ReadConnectors read) {
-      return new MirrorAnswer.Connectors(
-          connector(read.selection().messagesConnector()),
-          connector(read.selection().groupsConnector()),
-          List.of());
-    } else if (query instanceof MirrorQuery.ReadCheckpoints read) {
-      logins.add(read.route().target());
-      translated.add(read.route().selection());
-      return positions(1234, Basis.CHECKPOINT);
-    } else if (query instanceof MirrorQuery.ReadCopies) {
-      return new MirrorAnswer.Copies(1000L, NameSample.NONE, false);
-    } else if (query instanceof MirrorQuery.CheckPositions) {
-      return new Answer.Text("read back");
-    } else if (query instanceof TopicQuery.Describe) {
-      return new TopicAnswer.Topics(List.of(0), Map.of(), List.of());
-    }
-    return workers.answer(query);
+    return switch (query) {
+      case MirrorQuery.ReadTarget _ ->
+          new MirrorAnswer.Target(
+              "target-id", present == null ? Map.of() : Map.of("prod", present), NameSample.NONE);
+      case MirrorQuery.ReadSource read ->
+          sources.getOrDefault(
+              read.source().servers(), new MirrorAnswer.Source("source-id", Map.of(), List.of()));
+      case MirrorQuery.Compare _ -> new MirrorAnswer.Readiness(1, 1, NOTHING, Map.of());
+      case MirrorQuery.ReadConfigs read -> {
+        boolean isAccount = read.cluster().properties().toString().contains(MESSAGES);
+        List<String> seen =
+            topics.stream()
+                .filter(read.selection()::hasTopic)
+                .filter(topic -> !isAccount || !hiddenCopies.contains(topic))
+                .toList();
+        yield new MirrorAnswer.Configs(
+            List.of(
+                new MirrorAnswer.Configs.TopicGroup(
+                    new TopicConfigs(1, Map.of(), List.of()), seen)));
+      }
+      case MirrorQuery.ReadBacklog _ -> NOTHING;
+      case MirrorQuery.WatchClients _ ->
+          new MirrorAnswer.Clients(NameSample.NONE, NameSample.NONE, NameSample.NONE, "same");
+      case MirrorQuery.Translate _ -> positions(0, Basis.COMPARED);
+      case MirrorQuery.PlanBlock _ ->
+          new MirrorAnswer.BlockScope(NameSample.of(List.of("orders")), NameSample.NONE);
+      case MirrorQuery.ReadConnectors read ->
+          new MirrorAnswer.Connectors(
+              connector(read.selection().messagesConnector()),
+              connector(read.selection().groupsConnector()),
+              List.of());
+      case MirrorQuery.ReadCheckpoints read -> {
+        logins.add(read.route().target());
+        translated.add(read.route().selection());
+        yield positions(1234, Basis.CHECKPOINT);
+      }
+      case MirrorQuery.ReadCopies _ -> new MirrorAnswer.Copies(1000L, NameSample.NONE, false);
+      case MirrorQuery.CheckPositions _ -> new Answer.Text("read back");
+      case TopicQuery.Describe _ -> new TopicAnswer.Topics(List.of(0), Map.of(), List.of());
+      default -> workers.answer(query);
+    };
   }
 }

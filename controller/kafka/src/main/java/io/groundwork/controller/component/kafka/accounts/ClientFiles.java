@@ -68,7 +68,7 @@ public final class ClientFiles {
     switch (login) {
       case PASSWORD -> all.usePassword(inventory, user, settings);
       case CERTIFICATE -> {
-        String unused = all.add(KEY, Credentials.ofUsers(inventory).certificate(user, settings));
+        var _ = all.add(KEY, Credentials.ofUsers(inventory).certificate(user, settings));
         all.useCertificate();
       }
       case OAUTH -> outside.addToken(given);

@@ -203,8 +203,7 @@ final class OutsideClient {
               + files.path(ClientFiles.KEY)
               + ", or use --certificate and --key");
     } else {
-      String unused =
-          files.add(ClientFiles.KEY, pem(file, given.key() == null ? file : given.key()));
+      var _ = files.add(ClientFiles.KEY, pem(file, given.key() == null ? file : given.key()));
     }
     files.useCertificate();
   }
@@ -215,10 +214,9 @@ final class OutsideClient {
       List<X509Certificate> all = Certificates.read(file);
       X509Certificate own =
           Certificates.forKey(key, all)
-              .orElseThrow(
-                  () ->
-                      new UnusableFileException(
-                          keyFile, "does not belong to " + file, "use the certificate's key"));
+              .orElseThrow(() ->
+                  new UnusableFileException(
+                      keyFile, "does not belong to " + file, "use the certificate's key"));
       if (!CompanySubject.isSame(settings.outsideName(user), own.getSubjectX500Principal())) {
         throw new UnusableFileException(
             file,

@@ -55,7 +55,7 @@ public final class UnencryptedClients {
         new HostCheck(findings, host.name(), SecurityChecklist.UNENCRYPTED_CLIENTS)
             .pass("no client on another host than the cluster's uses port " + port);
       } else {
-        boolean unused =
+        var _ =
             AcceptedLimitations.reportLimitation(
                 findings,
                 host,

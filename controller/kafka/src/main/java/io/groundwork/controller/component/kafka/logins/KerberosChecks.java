@@ -60,7 +60,7 @@ public record KerberosChecks(BrokerLogins logins) {
     String why = "Kerberos refuses logins from " + MOST_SECONDS + " s on";
     String action = "Let both get their time from the same source.";
     if (Math.abs(ahead) >= MOST_SECONDS) {
-      boolean unused =
+      var _ =
           AcceptedLimitations.reportLimitation(
               findings, host, SecurityChecklist.KERBEROS, seen, why, action);
       return;
@@ -78,7 +78,7 @@ public record KerberosChecks(BrokerLogins logins) {
     if (verdict instanceof Verdict.Pass) {
       check.pass("the KDC accepts the key of " + key.principal());
     } else if (verdict instanceof Verdict.Never) {
-      boolean unused =
+      var _ =
           AcceptedLimitations.reportLimitation(
               check.findings(),
               logins.broker().host(),

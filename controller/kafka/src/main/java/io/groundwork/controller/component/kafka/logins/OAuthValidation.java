@@ -40,7 +40,7 @@ final class OAuthValidation {
           "the id or the secret of test_client is empty, or has outer spaces", "correct it");
     }
     try {
-      String unused = OAuthProvider.of(inventory, host).readAuthority();
+      var _ = OAuthProvider.of(inventory, host).readAuthority();
     } catch (IOException | InvalidPathException e) {
       return new Violation(
           "oauth.authority cannot be used: " + e.getMessage(),

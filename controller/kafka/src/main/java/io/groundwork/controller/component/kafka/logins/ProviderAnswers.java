@@ -96,7 +96,7 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
   /** Tells an outage, which stops no change, from a CA file that would cut off the provider. */
   private void reportForStarted(String seen, NodeQueries nodeQueries, HostCheck check) {
     if (answersWithInstalledAuthority(nodeQueries)) {
-      boolean unused =
+      var _ =
           AcceptedLimitations.reportLimitation(
               check.findings(),
               logins.broker().host(),
@@ -116,15 +116,14 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
     String wanted = logins.provider().authority();
     return nodeQueries
         .ask(host(), new NodeQuery.ConfigurationText(BrokerLogins.AUTHORITY, FILE_MILLIS))
-        .matches(
-            file ->
-                (wanted == null || !file.text().equals(BrokerLogins.authorityFile(wanted)))
-                    && findKeys(new LoginQuery.ProviderTrust(file.text(), null), nodeQueries)
-                        instanceof Verdict.Pass);
+        .matches(file ->
+            (wanted == null || !file.text().equals(BrokerLogins.authorityFile(wanted)))
+                && findKeys(new LoginQuery.ProviderTrust(file.text(), null), nodeQueries)
+                    instanceof Verdict.Pass);
   }
 
   private static void refuse(Findings findings, Host host, String seen) {
-    boolean unused =
+    var _ =
         AcceptedLimitations.reportLimitation(
             findings,
             host,

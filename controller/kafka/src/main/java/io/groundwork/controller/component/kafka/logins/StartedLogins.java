@@ -111,7 +111,7 @@ public record StartedLogins(Host host, Facts facts) {
               .filter(client -> !members.contains(client))
               .toList();
       if (!clients.isEmpty()) {
-        boolean unused =
+        var _ =
             AcceptedLimitations.reportLimitation(
                 findings,
                 host,

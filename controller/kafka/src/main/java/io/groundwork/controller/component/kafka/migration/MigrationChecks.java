@@ -208,7 +208,7 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
       pages
           .exceededLimit()
           .ifPresent(seen -> refuse(seen, why, "Delete topics or groups that are no longer used."));
-      Map<String, String> unused = pages.cluster();
+      var _ = pages.cluster();
     } catch (UnreadableException e) {
       if (e.verdict() instanceof Verdict.Never) {
         refuse(
@@ -240,22 +240,19 @@ public record MigrationChecks(PlanContext planContext, Brokers brokers, Findings
         .ask(brokers.queryHost(), query)
         .map(Answer.Settings::byNode)
         .orElse(Map.of())
-        .forEach(
-            (id, values) ->
-                values.stream()
-                    .filter(
-                        each ->
-                            each.name().equals(MinInsyncReplicas.SETTING)
-                                && each.source() == Answer.Setting.Source.NODE)
-                    .forEach(
-                        each ->
-                            refuse(
-                                each.name() + "=" + each.value() + " is stored for broker " + id,
-                                "Kafka 4 has one value for all brokers, and would drop this one",
-                                "Set it under components.kafka.properties and run install. Then remove the stored one: kafka-configs.sh --alter --entity-type brokers --entity-name "
-                                    + id
-                                    + " --delete-config "
-                                    + each.name())));
+        .forEach((id, values) ->
+            values.stream()
+                .filter(each ->
+                    each.name().equals(MinInsyncReplicas.SETTING)
+                        && each.source() == Answer.Setting.Source.NODE)
+                .forEach(each ->
+                    refuse(
+                        each.name() + "=" + each.value() + " is stored for broker " + id,
+                        "Kafka 4 has one value for all brokers, and would drop this one",
+                        "Set it under components.kafka.properties and run install. Then remove the stored one: kafka-configs.sh --alter --entity-type brokers --entity-name "
+                            + id
+                            + " --delete-config "
+                            + each.name())));
   }
 
   private void refuse(String seen, String why, String action) {

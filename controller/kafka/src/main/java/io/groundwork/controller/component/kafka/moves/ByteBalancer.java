@@ -127,7 +127,8 @@ final class ByteBalancer {
 
   /** Checks whether two of the directories differ by more than is tolerated. */
   static boolean isUneven(List<Volume> volumes) {
-    List<Volume> sorted = volumes.stream().sorted(Comparator.comparing(Volume::load)).toList();
+    List<Volume> sorted =
+        volumes.stream().sorted(Comparator.comparingDouble(Volume::load)).toList();
     return sorted.size() > 1 && differ(sorted.get(sorted.size() - 1), sorted.get(0), TOLERATED);
   }
 

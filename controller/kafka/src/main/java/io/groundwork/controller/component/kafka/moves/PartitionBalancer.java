@@ -100,7 +100,7 @@ public final class PartitionBalancer {
       int[] byHeld =
           IntStream.range(0, brokers)
               .boxed()
-              .sorted(Comparator.comparing(broker -> -topics.get(topic).held(broker)))
+              .sorted(Comparator.comparingInt(broker -> -topics.get(topic).held(broker)))
               .mapToInt(broker -> broker)
               .toArray();
       for (int rank = 0; rank < brokers; rank++) {
@@ -119,7 +119,7 @@ public final class PartitionBalancer {
       int[] bySize =
           IntStream.range(0, topics.size())
               .boxed()
-              .sorted(Comparator.comparing(topic -> topics.get(topic).meanBytes()))
+              .sorted(Comparator.comparingLong(topic -> topics.get(topic).meanBytes()))
               .mapToInt(topic -> topic)
               .toArray();
       while (true) {

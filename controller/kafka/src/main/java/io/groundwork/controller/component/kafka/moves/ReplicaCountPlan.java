@@ -69,7 +69,7 @@ final class ReplicaCountPlan {
     Map<Integer, String> directories = new TreeMap<>();
     while (replicas.size() > wanted) {
       Integer broker = surplus(partition, replicas);
-      replicas.remove(broker);
+      replicas.remove(/* element */ broker);
       count(partition.topic(), broker, -1);
     }
     while (replicas.size() < wanted) {

@@ -67,7 +67,7 @@ final class TopicAssignment {
       room[broker] = Math.max(0, quotas[broker] - held[broker]);
     }
     // Partitions that miss most replicas have the least choice.
-    sorted(IntStream.range(0, missing.length), Comparator.comparing(p -> -missing[p]))
+    sorted(IntStream.range(0, missing.length), Comparator.comparingInt(p -> -missing[p]))
         .forEach(partition -> fill(partition, room));
     int[] chosen = new LeaderAssignment(assigned, previousLeaders()).choose(leaders);
     List<PartitionPlacement> placed = new ArrayList<>();
@@ -82,16 +82,15 @@ final class TopicAssignment {
    */
   private void release(int broker, int count) {
     if (count > 0) {
-      Comparator<Integer> order = Comparator.comparing(partition -> missing[partition]);
+      Comparator<Integer> order = Comparator.comparingInt(partition -> missing[partition]);
       sorted(
               IntStream.range(0, assigned.length).filter(partition -> assigned[partition][broker]),
-              order.thenComparing(partition -> partitions.get(partition).bytes()))
+              order.thenComparingLong(partition -> partitions.get(partition).bytes()))
           .limit(count)
-          .forEach(
-              partition -> {
-                assigned[partition][broker] = false;
-                missing[partition]++;
-              });
+          .forEach(partition -> {
+            assigned[partition][broker] = false;
+            missing[partition]++;
+          });
     }
   }
 

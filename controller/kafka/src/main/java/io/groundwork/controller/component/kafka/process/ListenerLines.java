@@ -146,7 +146,7 @@ public final class ListenerLines {
       ports.put(
           KafkaListeners.ENCRYPTED_CONTROLLER, KafkaListeners.settings(host).controllerPort());
     }
-    String unused = addPlain(ports, KafkaListeners.CONTROLLER, port);
+    var _ = addPlain(ports, KafkaListeners.CONTROLLER, port);
     lines.put(LISTENERS, text(host.address(), ports));
     lines.put("controller.listener.names", String.join(",", ports.keySet()));
     if (listeners.wanted().isEncrypted()) {

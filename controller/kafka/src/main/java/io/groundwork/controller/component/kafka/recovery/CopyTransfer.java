@@ -61,7 +61,7 @@ public record CopyTransfer(QuorumSurvey survey) implements Step {
                   new RecoveryQuery.ReadPiece(path, position, length, PIECE_MILLIS)));
       for (CopyHolder receiver : receivers) {
         String folder = String.valueOf(survey.quorum().folderOf(receiver, name));
-        var unused =
+        var _ =
             nodes
                 .change(
                     receiver.name(),

@@ -43,7 +43,7 @@ public record QuorumSurvey(MetadataQuorum quorum, List<SurvivingCopy> copies) {
         .max(
             Comparator.comparing(SurvivingCopy::end)
                 .thenComparing(each -> quorum.members().contains(each.holder()))
-                .thenComparing(each -> each.copy().files().size()));
+                .thenComparingInt(each -> each.copy().files().size()));
   }
 
   /** Returns the voters, also those that are gone. */
@@ -60,10 +60,9 @@ public record QuorumSurvey(MetadataQuorum quorum, List<SurvivingCopy> copies) {
   /** Returns those of them that could start and vote as they are. */
   public List<SurvivingCopy> intact() {
     return newest().stream()
-        .flatMap(
-            newest ->
-                ofVoters().stream()
-                    .filter(each -> isWhole(each) && quorum.canVote(each, newest.copy())))
+        .flatMap(newest ->
+            ofVoters().stream()
+                .filter(each -> isWhole(each) && quorum.canVote(each, newest.copy())))
         .toList();
   }
 
@@ -105,11 +104,10 @@ public record QuorumSurvey(MetadataQuorum quorum, List<SurvivingCopy> copies) {
     // The identity goes first and comes last, so that it never vouches for other data.
     quorum
         .identity(member, newest)
-        .ifPresent(
-            identity -> {
-              replaced.add(identity.getKey());
-              files.put(identity.getKey().path(), identity.getValue());
-            });
+        .ifPresent(identity -> {
+          replaced.add(identity.getKey());
+          files.put(identity.getKey().path(), identity.getValue());
+        });
     replaced.addAll(folders);
     voter.damage().stream()
         .flatMap(file -> file.parts().stream().filter(part -> part.path().equals(file.path())))

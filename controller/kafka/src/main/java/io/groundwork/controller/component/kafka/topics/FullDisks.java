@@ -49,16 +49,15 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   public static Optional<FullDisks> of(RunControl run, PlanContext hosts) {
     return Brokers.of(hosts)
         .filter(brokers -> run.selectedComponents().contains(Broker.NAME))
-        .map(
-            brokers ->
-                new FullDisks(
-                    run,
-                    hosts,
-                    brokers,
-                    startable(run, hosts, brokers)
-                        .map(FullBroker::of)
-                        .filter(each -> !each.directories().isEmpty())
-                        .toList()))
+        .map(brokers ->
+            new FullDisks(
+                run,
+                hosts,
+                brokers,
+                startable(run, hosts, brokers)
+                    .map(FullBroker::of)
+                    .filter(each -> !each.directories().isEmpty())
+                    .toList()))
         .filter(disks -> !disks.full.isEmpty());
   }
 
@@ -123,9 +122,8 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
   private UncleanRestarts unclean(Set<String> deletedTopics) {
     List<Broker> starting =
         startable(run, hosts, brokers)
-            .filter(
-                each ->
-                    !each.process().isListening() || !FullBroker.of(each).directories().isEmpty())
+            .filter(each ->
+                !each.process().isListening() || !FullBroker.of(each).directories().isEmpty())
             .toList();
     return new UncleanRestarts(run, new UncleanElections(hosts, brokers), starting, deletedTopics);
   }
@@ -140,7 +138,7 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
       return false;
     }
     try {
-      var unused = ClusterTopics.reader(brokers, run.nodeQueries()).measureOnline(List.of(topic));
+      var _ = ClusterTopics.reader(brokers, run.nodeQueries()).measureOnline(List.of(topic));
       return true;
     } catch (IOException e) {
       // Only several full disks explain that: the quorum may have stopped with them.
@@ -197,22 +195,19 @@ public record FullDisks(RunControl run, PlanContext hosts, Brokers brokers, List
       MetadataStage stage = brokers.stage();
       if (quorum.equals(ZooKeeper.NAME) ? stage.usesZooKeeper() : stage.hasControllers()) {
         hosts.hostsWith(quorum).stream()
-            .filter(
-                host ->
-                    run.changeableHosts().contains(host.name())
-                        && run.selectedComponents().contains(quorum)
-                        && !hosts.isAway(host, quorum))
-            .filter(
-                host ->
-                    new InstalledMachine(hosts.facts(host)).hasStarted(unit)
-                        && hosts.facts(host).pendingTakeover(unit) == null
-                        && !HostData.of(hosts.facts(host)).isGuardClosed(unit))
+            .filter(host ->
+                run.changeableHosts().contains(host.name())
+                    && run.selectedComponents().contains(quorum)
+                    && !hosts.isAway(host, quorum))
+            .filter(host ->
+                new InstalledMachine(hosts.facts(host)).hasStarted(unit)
+                    && hosts.facts(host).pendingTakeover(unit) == null
+                    && !HostData.of(hosts.facts(host)).isGuardClosed(unit))
             .filter(host -> hasItsLogs(host, unit))
-            .forEach(
-                host ->
-                    starts
-                        .computeIfAbsent(host.name(), name -> new ArrayList<>())
-                        .add(new Service.ServiceRestarted(unit, 0)));
+            .forEach(host ->
+                starts
+                    .computeIfAbsent(host.name(), name -> new ArrayList<>())
+                    .add(new Service.ServiceRestarted(unit, 0)));
       }
     }
     apply(starts);

@@ -39,7 +39,7 @@ class AnonymousRightsTest {
   @BeforeEach
   void createAuthority() {
     cluster.set(SECURITY, "{encryption: both, authority: " + folder.resolve("authority") + "}");
-    List<Finding> unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
   }
 
   private void limit() {

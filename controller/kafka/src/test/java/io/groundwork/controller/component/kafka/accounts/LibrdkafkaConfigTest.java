@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafka.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ class LibrdkafkaConfigTest {
     PlanContextBuilder cluster = PlanContextBuilder.kafka4();
     cluster.set("/components/security", "{encryption: required, authority: " + folder + "}");
     cluster.set("/components/security/users/app", user);
-    List<Finding> unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     Map<String, String> files = ClientFiles.of(cluster.inventory(), "app", Path.of("/srv/app"));
     return files.getOrDefault(LibrdkafkaConfig.FILE, "").lines().toList();
   }

@@ -29,7 +29,7 @@ class ListedAccountsTest {
     cluster.set(
         "/components/security",
         "{encryption: required, other_users: remove, authority: %s/ca}".formatted(folder));
-    var unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     new Kafka4Install(cluster).complete("node1", "node2", "node3");
   }
 

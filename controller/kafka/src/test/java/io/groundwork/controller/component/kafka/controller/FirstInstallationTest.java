@@ -36,13 +36,12 @@ class FirstInstallationTest {
     assertThat(clusters).hasSize(1).allMatch(id -> id.matches("[A-Za-z0-9_][A-Za-z0-9_-]{21}"));
     assertThat(options)
         .singleElement()
-        .satisfies(
-            all ->
-                assertThat(String.join(" ", all))
-                    .matches(
-                        "--initial-controllers 3000@10\\.77\\.0\\.11:9093:\\S{22},"
-                            + "3001@10\\.77\\.0\\.12:9093:\\S{22},"
-                            + "3002@10\\.77\\.0\\.13:9093:\\S{22}"));
+        .satisfies(all ->
+            assertThat(String.join(" ", all))
+                .matches(
+                    "--initial-controllers 3000@10\\.77\\.0\\.11:9093:\\S{22},"
+                        + "3001@10\\.77\\.0\\.12:9093:\\S{22},"
+                        + "3002@10\\.77\\.0\\.13:9093:\\S{22}"));
   }
 
   private static List<String> phasesThatWaitForAllVoters(PlanContextBuilder cluster) {
@@ -154,17 +153,16 @@ class FirstInstallationTest {
 
   private static List<File> files(PlanContextBuilder cluster) {
     return HOSTS.stream()
-        .flatMap(
-            host ->
-                Stream.of(CONTROLLER, BROKER)
-                    .flatMap(component -> cluster.resources(component, host).stream()))
+        .flatMap(host ->
+            Stream.of(CONTROLLER, BROKER)
+                .flatMap(component -> cluster.resources(component, host).stream()))
         .filter(File.class::isInstance)
         .map(File.class::cast)
         .toList();
   }
 
   private void newRandomValues() {
-    PlanContextBuilder unused = newRandomValues(cluster);
+    var _ = newRandomValues(cluster);
   }
 
   /** Gives every host another random value, as each run of Groundwork reads one. */

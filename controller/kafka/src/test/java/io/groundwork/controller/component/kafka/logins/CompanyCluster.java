@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kafka.logins;
 import io.groundwork.controller.component.security.SampleCompany;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import io.groundwork.controller.report.Event.Finding;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -59,7 +58,7 @@ public final class CompanyCluster implements BeforeEachCallback, AfterEachCallba
         SECURITY,
         "{encryption: required, authority: %s, certificates: %s, users: {alice: {}}}"
             .formatted(file("authority"), folder.get()));
-    List<Finding> unused = cluster.preflight("security");
+    var _ = cluster.preflight("security");
     return cluster;
   }
 

@@ -47,24 +47,24 @@ final class FakeContents implements FakeQueries {
 
   @Override
   public Answer answer(String host, NodeQuery<?> query) {
-    if (query instanceof MigrationQuery.ListNames) {
-      return new MigrationAnswer.Names(
-          List.copyOf(topics.keySet()), partitions, List.copyOf(groups.keySet()), standalone);
-    } else if (query instanceof MigrationQuery.Topics page) {
-      return new MigrationAnswer.Contents(
-          page.names().stream()
-              .filter(topics::containsKey)
-              .collect(
-                  Collectors.toMap(name -> MigrationQuery.Contents.TOPIC + name, topics::get)));
-    } else if (query instanceof MigrationQuery.Offsets page) {
-      return new MigrationAnswer.OffsetPage(
-          page.groups().stream()
-              .limit(2)
-              .map(
-                  name ->
+    return switch (query) {
+      case MigrationQuery.ListNames _ ->
+          new MigrationAnswer.Names(
+              List.copyOf(topics.keySet()), partitions, List.copyOf(groups.keySet()), standalone);
+      case MigrationQuery.Topics page ->
+          new MigrationAnswer.Contents(
+              page.names().stream()
+                  .filter(topics::containsKey)
+                  .collect(
+                      Collectors.toMap(name -> MigrationQuery.Contents.TOPIC + name, topics::get)));
+      case MigrationQuery.Offsets page ->
+          new MigrationAnswer.OffsetPage(
+              page.groups().stream()
+                  .limit(2)
+                  .map(name ->
                       groups.getOrDefault(name, new GroupOffsets(name, false, List.of(), Map.of())))
-              .toList());
-    }
-    return new MigrationAnswer.Contents(Map.copyOf(values));
+                  .toList());
+      default -> new MigrationAnswer.Contents(Map.copyOf(values));
+    };
   }
 }

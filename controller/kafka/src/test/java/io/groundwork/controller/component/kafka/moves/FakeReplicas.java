@@ -126,60 +126,56 @@ final class FakeReplicas implements FakeQueries {
 
   List<BrokerDisks> brokerDisks() {
     return brokers().stream()
-        .map(
-            id ->
-                new BrokerDisks(
-                    id,
-                    places(id).stream()
-                        .map(p -> new LogDisk(directory(p), disk(p), disks.get(p).deleted))
-                        .toList(),
-                    List.of()))
+        .map(id ->
+            new BrokerDisks(
+                id,
+                places(id).stream()
+                    .map(p -> new LogDisk(directory(p), disk(p), disks.get(p).deleted))
+                    .toList(),
+                List.of()))
         .toList();
   }
 
   @Override
   public Answer answer(String host, NodeQuery<?> query) {
     int own = Integer.parseInt(host.substring("node".length())) - 1;
-    if (query instanceof KafkaQuery.Layout) {
-      return layout();
-    } else if (query instanceof KafkaQuery.Registry) {
-      return new ClusterAnswer.Registry(
-          brokers().stream()
-              .collect(Collectors.toMap(id -> id, id -> "10.77.0.1" + (id + 1) + ":9092")),
-          3000);
-    } else if (query instanceof ReplicaQuery.ReadOwnThrottles) {
-      return ownThrottles;
-    } else if (query instanceof ReplicaQuery.Directories of) {
-      return new LogDirectories(places(of.broker()).stream().map(this::directory).toList());
-    } else if (query instanceof NodeQuery.DiskUsage of) {
-      return new Answer.Disks(existing(own, of.directories()).stream().map(this::disk).toList());
-    } else if (query instanceof NodeQuery.DeletedReplicas of) {
-      return new Answer.Sizes(
-          existing(own, of.directories()).stream()
-              .collect(Collectors.toMap(FakeReplicas::path, p -> disks.get(p).deleted)));
-    } else if (query instanceof NodeQuery.Names of) {
-      return FakeAnswers.listings(
-          existing(own, of.directories()).stream()
-              .collect(Collectors.toMap(FakeReplicas::path, this::names)));
-    } else if (query instanceof TopicQuery.Describe of) {
-      return new TopicAnswer.Topics(
-          brokers(),
-          of.names().stream()
-              .filter(name -> partitions.containsKey(name + "-0"))
-              .collect(Collectors.toMap(name -> name, this::topic)),
-          List.of());
-    }
-    throw new AssertionError("unexpected query: " + query);
+    return switch (query) {
+      case KafkaQuery.Layout _ -> layout();
+      case KafkaQuery.Registry _ ->
+          new ClusterAnswer.Registry(
+              brokers().stream()
+                  .collect(Collectors.toMap(id -> id, id -> "10.77.0.1" + (id + 1) + ":9092")),
+              3000);
+      case ReplicaQuery.ReadOwnThrottles _ -> ownThrottles;
+      case ReplicaQuery.Directories of ->
+          new LogDirectories(places(of.broker()).stream().map(this::directory).toList());
+      case NodeQuery.DiskUsage of ->
+          new Answer.Disks(existing(own, of.directories()).stream().map(this::disk).toList());
+      case NodeQuery.DeletedReplicas of ->
+          new Answer.Sizes(
+              existing(own, of.directories()).stream()
+                  .collect(Collectors.toMap(FakeReplicas::path, p -> disks.get(p).deleted)));
+      case NodeQuery.Names of ->
+          FakeAnswers.listings(
+              existing(own, of.directories()).stream()
+                  .collect(Collectors.toMap(FakeReplicas::path, this::names)));
+      case TopicQuery.Describe of ->
+          new TopicAnswer.Topics(
+              brokers(),
+              of.names().stream()
+                  .filter(name -> partitions.containsKey(name + "-0"))
+                  .collect(Collectors.toMap(name -> name, this::topic)),
+              List.of());
+      default -> throw new AssertionError("unexpected query: " + query);
+    };
   }
 
   private TopicState topic(String name) {
     return new TopicState(
         partitions.values().stream()
             .filter(each -> each.topic.equals(name))
-            .map(
-                each ->
-                    new TopicState.Partition(
-                        0, each.brokers(), each.layout().inSync(), each.adding))
+            .map(each ->
+                new TopicState.Partition(0, each.brokers(), each.layout().inSync(), each.adding))
             .toList(),
         Map.of(),
         Map.of(TopicState.MIN_IN_SYNC, minimums.getOrDefault(name, 2).toString()),

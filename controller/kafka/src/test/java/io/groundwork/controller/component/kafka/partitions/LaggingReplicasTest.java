@@ -46,26 +46,28 @@ class LaggingReplicasTest {
   private List<StallCause> causes() {
     FakeQueries queries =
         (host, query) -> {
-          if (query instanceof KafkaQuery.Layout) {
-            List<Integer> all = List.of(0, 1, 2);
-            return new Answer.Layout(
-                all,
-                List.of(
-                    new PartitionLayout(
-                        "orders", 2, 0, all, inSync, List.of(), List.of(), List.of())));
-          } else if (query instanceof ServiceQuery.Log) {
-            return new LogEntries(host.equals("node2") ? log : leaderLog);
-          } else if (query instanceof DamagedFiles.Query search) {
-            return host.equals("node2") && "orders-2".equals(search.partition())
-                ? files
-                : DamagedFiles.NONE;
-          }
-          return query instanceof KafkaQuery.Settings
-              ? new Answer.Settings(settings, Map.of())
-              : new TopicAnswer.Topics(
-                  List.of(),
-                  Map.of("orders", new TopicState(List.of(), topic, Map.of(), List.of())),
-                  List.of());
+          return switch (query) {
+            case KafkaQuery.Layout _ -> {
+              List<Integer> all = List.of(0, 1, 2);
+              yield new Answer.Layout(
+                  all,
+                  List.of(
+                      new PartitionLayout(
+                          "orders", 2, 0, all, inSync, List.of(), List.of(), List.of())));
+            }
+            case ServiceQuery.Log _ -> new LogEntries(host.equals("node2") ? log : leaderLog);
+            case DamagedFiles.Query search ->
+                host.equals("node2") && "orders-2".equals(search.partition())
+                    ? files
+                    : DamagedFiles.NONE;
+            default ->
+                query instanceof KafkaQuery.Settings
+                    ? new Answer.Settings(settings, Map.of())
+                    : new TopicAnswer.Topics(
+                        List.of(),
+                        Map.of("orders", new TopicState(List.of(), topic, Map.of(), List.of())),
+                        List.of());
+          };
         };
     return new PartitionsInSync(Brokers.of(Kafka4Install.complete().planContext()).orElseThrow())
         .stallCauses(queries);

@@ -65,7 +65,7 @@ class PartitionMoveStepsTest {
 
   @Test
   void onlyTopicsOfTheMovesAreQueried() {
-    Verdict unused = checkCompletion();
+    var _ = checkCompletion();
     assertThat(queries)
         .singleElement()
         .isInstanceOfSatisfying(

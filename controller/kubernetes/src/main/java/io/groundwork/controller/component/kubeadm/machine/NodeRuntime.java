@@ -110,7 +110,7 @@ public record NodeRuntime(PlanContext planContext, KubeNode node) {
   public void check(Findings findings) {
     HostCheck check = new HostCheck(findings, node.name(), KubeadmChecklist.RUNTIME_CHANGE);
     try {
-      var unused = recorded();
+      var _ = recorded();
     } catch (IOException e) {
       check.error(
           RECORD.path() + " cannot be read: " + e.getMessage(),

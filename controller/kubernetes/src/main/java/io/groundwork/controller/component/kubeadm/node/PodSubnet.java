@@ -42,7 +42,7 @@ public final class PodSubnet {
             Comparator.comparing(
                     (Cidr each) -> AddressSyntax.bytes(each.firstAddress()),
                     Arrays::compareUnsigned)
-                .thenComparing(Cidr::prefix)));
+                .thenComparingInt(Cidr::prefix)));
     Set<String> names = new HashSet<>();
     Map.Entry<String, Cidr> outer = null;
     for (Map.Entry<String, Cidr> network : networks) {
