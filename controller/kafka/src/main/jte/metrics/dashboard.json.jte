@@ -1,4 +1,4 @@
-@import com.fasterxml.jackson.core.io.JsonStringEncoder
+@import tools.jackson.core.io.JsonStringEncoder
 @param io.groundwork.controller.component.metrics.MonitoringFiles files
 !{var json = JsonStringEncoder.getInstance();}
 {
@@ -14,11 +14,11 @@
     {
       "id": ${entry.getIndex() + 1},
       "type": "timeseries",
-      "title": "${new String(json.quoteAsString(entry.get().title()))}",
+      "title": "${new String(json.quoteAsCharArray(entry.get().title()))}",
       "datasource": {"type": "prometheus", "uid": "${"$"}{source}"},
       "gridPos": {"x": ${entry.getIndex() % 2 * 12}, "y": ${entry.getIndex() / 2 * 8}, "w": 12, "h": 8},
       "fieldConfig": {"defaults": {"unit": "${entry.get().unit()}", "min": 0}, "overrides": []},
-      "targets": [{"refId": "A", "expr": "${new String(json.quoteAsString(entry.get().query().replace("$c", files.selection())))}", "legendFormat": "${entry.get().legend()}"}]
+      "targets": [{"refId": "A", "expr": "${new String(json.quoteAsCharArray(entry.get().query().replace("$c", files.selection())))}", "legendFormat": "${entry.get().legend()}"}]
     }${entry.isLast() ? "" : ","}
 @endfor
   ]

@@ -2,8 +2,6 @@ package io.groundwork.inventory.schema;
 
 import static io.groundwork.inventory.schema.SettingSchema.map;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host.Ssh;
 import io.groundwork.inventory.Host.Sudo;
@@ -13,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Creates the JSON Schema (draft 2020-12) of hosts.yaml. Every valid file also matches the schema.
@@ -35,14 +34,9 @@ public final class InventorySchema {
 
   /** Returns the schema for these components as JSON text. */
   public static String generate(List<ComponentSchema> components) {
-    try {
-      return JsonMapper.builder()
-          .build()
-          .writerWithDefaultPrettyPrinter()
-          .writeValueAsString(new InventorySchema(components).schema());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the schema cannot be written as JSON", e);
-    }
+    return new JsonMapper()
+        .writerWithDefaultPrettyPrinter()
+        .writeValueAsString(new InventorySchema(components).schema());
   }
 
   private Map<String, Object> schema() {

@@ -1,9 +1,8 @@
 package io.groundwork.inventory.tree;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Writes texts into generated YAML, so that every reader gets the same text back. */
 public final class YamlText {
@@ -16,6 +15,10 @@ public final class YamlText {
           "0[xX][\\p{XDigit}_]+|0[oObB][0-7_]+|\\d[\\d_:]*(\\.[\\d_]*)?([eE][-+]?\\d+)?"
               + "|\\d{4}-\\d\\d?-\\d\\d?([Tt].*)?");
 
+  private static final Pattern KEYWORD =
+      Pattern.compile(
+          "[yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF|[tT]rue|TRUE|[fF]alse|FALSE|[nN]ull|NULL");
+
   /** Characters that JSON allows in quotes, but YAML does not, or takes for a line end. */
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\x{7F}-\\x{9F}\\x{2028}\\x{2029}\\x{FEFF}\\x{FFFE}\\x{FFFF}]");
@@ -24,7 +27,7 @@ public final class YamlText {
 
   /** Returns the text in double quotes. */
   public static String quoted(String text) {
-    String json = new String(JsonStringEncoder.getInstance().quoteAsString(text));
+    String json = new String(JsonStringEncoder.getInstance().quoteAsCharArray(text));
     return '"'
         + UNPRINTABLE
             .matcher(json)
@@ -32,12 +35,15 @@ public final class YamlText {
         + '"';
   }
 
+  /** Checks whether YAML 1.1 reads the word as a boolean or as null. */
+  public static boolean isKeyword(String word) {
+    return KEYWORD.matcher(word).matches();
+  }
+
   /** Returns the text in double quotes only if it would be something else without them. */
   public static String quotedIfNeeded(String text) {
     boolean isPlain =
-        WORD.matcher(text).matches()
-            && !NUMBER.matcher(text).matches()
-            && !StringQuotingChecker.Default.instance().needToQuoteValue(text);
+        WORD.matcher(text).matches() && !NUMBER.matcher(text).matches() && !isKeyword(text);
     return isPlain ? text : quoted(text);
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.inventory.read;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.groundwork.inventory.tree.YamlText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes an inventory of maps, lists and texts in a random one of its equivalent forms. */
 final class InventoryWriter {
@@ -118,11 +118,10 @@ final class InventoryWriter {
     String comma = pick(", ", ",\t");
     String text;
     if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, inner) -> {
-            String entry = scalar((String) key) + ": " + flow(inner);
-            parts.add(random.nextInt(6) == 0 ? "<<: " + alias("{" + entry + "}") : entry);
-          });
+      map.forEach((key, inner) -> {
+        String entry = scalar((String) key) + ": " + flow(inner);
+        parts.add(random.nextInt(6) == 0 ? "<<: " + alias("{" + entry + "}") : entry);
+      });
       text = "{" + String.join(comma, parts) + "}";
     } else if (value instanceof List<?> list) {
       list.forEach(item -> parts.add(flow(item)));

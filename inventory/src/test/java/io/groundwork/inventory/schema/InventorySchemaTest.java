@@ -2,36 +2,36 @@ package io.groundwork.inventory.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.groundwork.inventory.read.InventoryFixture;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class InventorySchemaTest {
   private static final String TEXT = InventorySchema.generate(InventoryFixture.COMPONENTS);
-  private static final JsonSchema SCHEMA =
-      JsonSchemaFactory.getInstance(VersionFlag.V202012).getSchema(TEXT);
+  private static final Schema SCHEMA =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(TEXT);
 
   private static List<String> violations(String yaml) throws IOException {
-    return SCHEMA.validate(new YAMLMapper().readTree(yaml)).stream()
-        .map(ValidationMessage::getMessage)
+    return SCHEMA.validate(new JsonMapper().<JsonNode>valueToTree(new Yaml().load(yaml))).stream()
+        .map(Object::toString)
         .toList();
   }
 
   @Test
   void theSchemaIsItselfValid() throws IOException {
-    JsonSchema draft =
-        JsonSchemaFactory.getInstance(VersionFlag.V202012)
-            .getSchema(java.net.URI.create("https://json-schema.org/draft/2020-12/schema"));
+    Schema draft =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+            .getSchema(SchemaLocation.of("https://json-schema.org/draft/2020-12/schema"));
 
     assertThat(draft.validate(new JsonMapper().readTree(TEXT))).isEmpty();
   }
@@ -42,7 +42,7 @@ class InventorySchemaTest {
         new JsonMapper().readTree(TEXT).at("/properties/components/properties/zookeeper");
     JsonNode port = zookeeper.at("/properties/client_port");
 
-    assertThat(port.path("description").asText()).isEqualTo("Port for clients.");
+    assertThat(port.path("description").asString("")).isEqualTo("Port for clients.");
     assertThat(port.path("default").asInt()).isEqualTo(2181);
     assertThat(port.path("minimum").asInt()).isEqualTo(1);
     assertThat(port.path("maximum").asInt()).isEqualTo(65535);

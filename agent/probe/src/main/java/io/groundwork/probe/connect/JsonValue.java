@@ -1,9 +1,5 @@
 package io.groundwork.probe.connect;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A value of a JSON document. The probe has only Jackson's parser, because its object mapper is
@@ -23,19 +26,22 @@ public record JsonValue(
   /** JSON's null, or a member that is missing. */
   public static final JsonValue NONE = new JsonValue(null, Map.of(), List.of());
 
-  private static final JsonFactory FACTORY = new JsonFactory();
+  /** With these defaults, characters beyond U+FFFF are written as escapes. */
+  private static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults().build();
 
   /** Parses a document; an empty one is {@link #NONE}. */
   public static JsonValue parse(byte[] document) throws IOException {
-    try (JsonParser json = FACTORY.createParser(document)) {
+    try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), document)) {
       return json.nextToken() == null ? NONE : read(json);
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
-  private static JsonValue read(JsonParser json) throws IOException {
+  private static JsonValue read(JsonParser json) {
     if (json.hasToken(JsonToken.START_OBJECT)) {
       Map<String, JsonValue> members = new TreeMap<>();
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         String name = json.currentName();
         json.nextToken();
         members.put(name, read(json));
@@ -51,22 +57,22 @@ public record JsonValue(
     }
     return json.hasToken(JsonToken.VALUE_NULL)
         ? NONE
-        : new JsonValue(json.getText(), Map.of(), List.of());
+        : new JsonValue(json.getString(), Map.of(), List.of());
   }
 
   /** Writes an object whose values are texts, or such objects. */
-  public static byte[] write(Map<String, ?> object) throws IOException {
+  public static byte[] write(Map<String, ?> object) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
       write(object, json);
     }
     return bytes.toByteArray();
   }
 
-  private static void write(Map<?, ?> object, JsonGenerator json) throws IOException {
+  private static void write(Map<?, ?> object, JsonGenerator json) {
     json.writeStartObject();
     for (Map.Entry<?, ?> member : object.entrySet()) {
-      json.writeFieldName(member.getKey().toString());
+      json.writeName(member.getKey().toString());
       if (member.getValue() instanceof Map<?, ?> inner) {
         write(inner, json);
       } else {
@@ -87,12 +93,11 @@ public record JsonValue(
   /** Returns the members that are strings, numbers or booleans. */
   public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
-    members.forEach(
-        (name, value) -> {
-          if (value.text != null) {
-            texts.put(name, value.text);
-          }
-        });
+    members.forEach((name, value) -> {
+      if (value.text != null) {
+        texts.put(name, value.text);
+      }
+    });
     return texts;
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.probe.connect;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.groundwork.agent.error.SystemError;
 import io.groundwork.agent.query.RestEndpoint;
 import io.groundwork.agent.secret.SecretWords;
@@ -162,10 +161,13 @@ final class RestClient {
   private static Response read(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     boolean isError = status >= HttpURLConnection.HTTP_BAD_REQUEST;
+    byte[] body;
     try (InputStream in = isError ? connection.getErrorStream() : connection.getInputStream()) {
-      return new Response(
-          status, in == null ? JsonValue.NONE : JsonValue.parse(in.readNBytes(MOST_BYTES)));
-    } catch (JsonProcessingException e) {
+      body = in == null ? new byte[0] : in.readNBytes(MOST_BYTES);
+    }
+    try {
+      return new Response(status, JsonValue.parse(body));
+    } catch (IOException e) {
       if (isError) {
         // Until a worker has started, its web server answers with pages of its own.
         return new Response(status, JsonValue.NONE);

@@ -1,8 +1,5 @@
 package io.groundwork.probe.zookeeper;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +8,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Parses the znodes of Kafka, reading only the fields that are needed. */
 public final class KafkaZnodes {
@@ -29,12 +31,14 @@ public final class KafkaZnodes {
     try (JsonParser json = member(topic, "partitions")) {
       require(json, JsonToken.START_OBJECT);
       SortedMap<Integer, List<Integer>> partitions = new TreeMap<>();
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         int number = number(json.currentName());
         json.nextToken();
         partitions.put(number, numbers(json));
       }
       return partitions;
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
@@ -46,6 +50,8 @@ public final class KafkaZnodes {
   public List<Integer> inSync(byte[] state) throws IOException {
     try (JsonParser json = member(state, "isr")) {
       return numbers(json);
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
@@ -56,7 +62,9 @@ public final class KafkaZnodes {
    */
   static int controller(byte[] controller) throws IOException {
     try (JsonParser json = member(controller, "brokerid")) {
-      return number(json.getText());
+      return number(json.getString());
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
@@ -69,15 +77,19 @@ public final class KafkaZnodes {
     try (JsonParser json = member(object, name)) {
       require(json, JsonToken.VALUE_NUMBER_INT);
       return json.getLongValue();
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
   /** Returns a text of an object; empty if it has no such field. */
   static String text(byte[] object, String name) throws IOException {
-    try (JsonParser json = FACTORY.createParser(object)) {
+    try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), object)) {
       json.nextToken();
       require(json, JsonToken.START_OBJECT);
-      return enter(json, name) ? json.getText() : "";
+      return enter(json, name) ? json.getString() : "";
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 
@@ -92,8 +104,8 @@ public final class KafkaZnodes {
     }
     try (JsonParser json = member(configuration, "config")) {
       require(json, JsonToken.START_OBJECT);
-      return enter(json, MINIMUM) ? atLeastOne(json.getText()) : 0;
-    } catch (IOException e) {
+      return enter(json, MINIMUM) ? atLeastOne(json.getString()) : 0;
+    } catch (IOException | JacksonException e) {
       return 0;
     }
   }
@@ -108,7 +120,7 @@ public final class KafkaZnodes {
 
   /** Returns a parser positioned at the value of an object's field. */
   private static JsonParser member(byte[] text, String name) throws IOException {
-    JsonParser json = FACTORY.createParser(text);
+    JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text);
     json.nextToken();
     require(json, JsonToken.START_OBJECT);
     if (!enter(json, name)) {
@@ -119,8 +131,8 @@ public final class KafkaZnodes {
   }
 
   /** Moves to the value of a field. Returns false if the object has no such field. */
-  private static boolean enter(JsonParser json, String name) throws IOException {
-    while (json.nextToken() == JsonToken.FIELD_NAME) {
+  private static boolean enter(JsonParser json, String name) {
+    while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       boolean found = json.currentName().equals(name);
       json.nextToken();
       if (found) {

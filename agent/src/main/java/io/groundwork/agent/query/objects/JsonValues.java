@@ -1,9 +1,5 @@
 package io.groundwork.agent.query.objects;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -12,6 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads and writes JSON as maps, lists and scalars. */
 final class JsonValues {
@@ -22,17 +24,17 @@ final class JsonValues {
   /** Returns the JSON objects that follow one another in a text. */
   static List<Map<?, ?>> read(String text) {
     List<Map<?, ?>> all = new ArrayList<>();
-    try (JsonParser parser = FACTORY.createParser(text)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       while (parser.nextToken() != null) {
         all.add(map(value(parser)));
       }
       return all;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    } catch (JacksonException e) {
+      throw new UncheckedIOException(new IOException(e.getOriginalMessage(), e));
     }
   }
 
-  private static @Nullable Object value(JsonParser parser) throws IOException {
+  private static @Nullable Object value(JsonParser parser) {
     if (parser.currentToken() == JsonToken.START_OBJECT) {
       Map<String, @Nullable Object> map = new LinkedHashMap<>();
       while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -50,7 +52,7 @@ final class JsonValues {
       return list;
     }
     return switch (parser.currentToken()) {
-      case VALUE_STRING -> parser.getText();
+      case VALUE_STRING -> parser.getString();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
       case VALUE_NULL -> null;
       default -> parser.getNumberValue();
@@ -67,7 +69,7 @@ final class JsonValues {
       return list.stream().map(JsonValues::write).collect(Collectors.joining(",", "[", "]"));
     }
     return value instanceof String text
-        ? '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"'
+        ? '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"'
         : String.valueOf(value);
   }
 

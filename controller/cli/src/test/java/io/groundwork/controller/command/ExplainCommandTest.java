@@ -3,8 +3,6 @@ package io.groundwork.controller.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.controller.command.execution.SettingNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ExplainCommandTest {
   private static String run(int exit, String... args) {
@@ -50,13 +50,13 @@ class ExplainCommandTest {
     assertThat(run(0, "explain", "security")).contains("security.encryption", "security (a check)");
     assertThat(json(run(0, "explain", "security", "--output", "json")))
         .isNotEmpty()
-        .noneMatch(event -> event.get("event").asText().equals("check"));
+        .noneMatch(event -> event.get("event").asString("").equals("check"));
   }
 
   @Test
   void theListOfChecksHasEachAsAnEvent() throws IOException {
     assertThat(json(run(0, "explain", "checks", "--output", "json")))
-        .filteredOn(event -> event.path("id").asText().equals("security"))
+        .filteredOn(event -> event.path("id").asString("").equals("security"))
         .singleElement()
         .satisfies(event -> assertThat(event.get("acceptable").asBoolean(true)).isFalse());
   }
@@ -148,15 +148,19 @@ class ExplainCommandTest {
   void jsonHasAnEventForEachSettingAndThenTheSummary() throws IOException {
     List<JsonNode> events = json(run(0, "explain", "kafka.port", "--output", "json"));
     assertThat(events)
-        .map(each -> each.path("event").asText())
+        .map(each -> each.path("event").asString(""))
         .containsExactly("setting", "summary");
     assertThat(events.get(0).toString())
         .contains("\"default\":\"9092\"", "\"restarts\":[\"kafka\",\"kafka-connect\"");
 
     assertThat(json(run(0, "explain", "--output", "json")))
-        .map(each -> each.path("name").asText())
+        .map(each -> each.path("name").asString(""))
         .containsAll(new SettingNames().settings);
-    assertThat(json(run(5, "explain", "kafka.prot", "--output", "json")).get(0).path("do").asText())
+    assertThat(
+            json(run(5, "explain", "kafka.prot", "--output", "json"))
+                .get(0)
+                .path("do")
+                .asString(""))
         .contains("kafka.port");
   }
 }

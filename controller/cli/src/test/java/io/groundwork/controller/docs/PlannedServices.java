@@ -1,7 +1,5 @@
 package io.groundwork.controller.docs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KubernetesObjects;
 import io.groundwork.agent.resource.Resource;
@@ -9,14 +7,14 @@ import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.fixture.PlanContextBuilder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * What each service of a plan starts with. A service restarts if that differs: the files that its
@@ -37,11 +35,10 @@ final class PlannedServices {
       if (!context.hostsWith(component.schema().name()).isEmpty()) {
         component.phases(context).stream()
             .flatMap(phase -> phase.resourcesByHost().entrySet().stream())
-            .forEach(
-                each ->
-                    byHost
-                        .computeIfAbsent(each.getKey(), host -> new ArrayList<>())
-                        .addAll(each.getValue()));
+            .forEach(each ->
+                byHost
+                    .computeIfAbsent(each.getKey(), host -> new ArrayList<>())
+                    .addAll(each.getValue()));
       }
     }
     byHost.forEach(this::add);
@@ -50,12 +47,11 @@ final class PlannedServices {
   /** Returns the services of both plans that start with something else in this one. */
   Set<String> restartedSince(PlannedServices before) {
     Set<String> services = new TreeSet<>();
-    before.inputs.forEach(
-        (key, former) -> {
-          if (!inputs.getOrDefault(key, former).equals(former)) {
-            services.add(key.service());
-          }
-        });
+    before.inputs.forEach((key, former) -> {
+      if (!inputs.getOrDefault(key, former).equals(former)) {
+        services.add(key.service());
+      }
+    });
     return services;
   }
 
@@ -73,20 +69,15 @@ final class PlannedServices {
       } else if (resource instanceof KubernetesObjects objects) {
         documents(objects.manifest()).stream()
             .filter(object -> object.path("spec").has("template"))
-            .forEach(
-                object ->
-                    inputs.put(
-                        new Key(object.at("/metadata/name").asText(), PODS),
-                        object.at("/spec/template")));
+            .forEach(object ->
+                inputs.put(
+                    new Key(object.at("/metadata/name").asString(""), PODS),
+                    object.at("/spec/template")));
       }
     }
   }
 
   private static List<JsonNode> documents(String manifest) {
-    try {
-      return YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifest).readAll();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifest).readAll();
   }
 }

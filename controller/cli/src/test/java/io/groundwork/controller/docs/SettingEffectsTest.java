@@ -2,8 +2,6 @@ package io.groundwork.controller.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.component.kafka.logins.CompanyCluster;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -25,6 +23,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Plans clusters before and after each edit of setting-edits.yaml, and compares the services that

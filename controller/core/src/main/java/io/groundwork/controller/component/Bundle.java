@@ -1,15 +1,12 @@
 package io.groundwork.controller.component;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.agent.history.StoredFormat;
 import io.groundwork.agent.resource.Repository;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.value.UrlLogin;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The index of a folder with the downloads of an inventory. Its entries are listed by path. */
 public record Bundle(int format, Selection selection, SortedMap<String, Entry> entries) {
@@ -38,11 +39,13 @@ public record Bundle(int format, Selection selection, SortedMap<String, Entry> e
   public record Entry(String source, String digest, String sha256) {}
 
   public static Bundle read(Path folder) {
-    try {
+    try (var in = new FileInputStream(folder.resolve(INDEX).toFile())) {
       var mapper =
-          new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
-      var json = mapper.readValue(folder.resolve(INDEX).toFile(), JsonNode.class);
-      StoredFormat format = StoredFormat.parse(json.path("format").asText());
+          JsonMapper.builderWithJackson2Defaults()
+              .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+              .build();
+      var json = mapper.readValue(in.readAllBytes(), JsonNode.class);
+      StoredFormat format = StoredFormat.parse(json.path("format").asString(""));
       if (format.number() != FORMAT) {
         throw new IOException(format.refusal(FORMAT));
       }
@@ -51,7 +54,7 @@ public record Bundle(int format, Selection selection, SortedMap<String, Entry> e
         throw new IOException("it names a file outside its folder");
       }
       return bundle;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       String next = "Copy the folder again, or run 'groundwork bundle' with an empty folder.";
       throw new InvalidInputException("bundle", folder.resolve(INDEX) + " is damaged", next);
     } catch (IOException e) {

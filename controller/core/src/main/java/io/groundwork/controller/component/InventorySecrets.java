@@ -1,6 +1,5 @@
 package io.groundwork.controller.component;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -19,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Finds and masks the inventory's secrets: values filled in from secret sources, and values of
@@ -136,6 +136,6 @@ public final class InventorySecrets {
   }
 
   private static String inJson(String text) {
-    return String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text));
+    return String.valueOf(JsonStringEncoder.getInstance().quoteAsCharArray(text));
   }
 }

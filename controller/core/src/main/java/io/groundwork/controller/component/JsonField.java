@@ -1,11 +1,13 @@
 package io.groundwork.controller.component;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads one value from a JSON document of another program. */
 public final class JsonField {
@@ -29,16 +31,18 @@ public final class JsonField {
    */
   public static List<String> values(String name, String document) throws IOException {
     List<String> values = new ArrayList<>();
-    try (JsonParser json = FACTORY.createParser(document)) {
+    try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), document)) {
       while (values.isEmpty() && json.nextToken() != null) {
         if (json.currentToken().isScalarValue() && name.equals(json.currentName())) {
-          values.add(json.getText());
+          values.add(json.getString());
         } else if (json.isExpectedStartArrayToken() && name.equals(json.currentName())) {
           while (json.nextToken().isScalarValue()) {
-            values.add(json.getText());
+            values.add(json.getString());
           }
         }
       }
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
     return values;
   }

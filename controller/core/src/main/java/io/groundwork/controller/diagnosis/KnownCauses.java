@@ -1,13 +1,11 @@
 package io.groundwork.controller.diagnosis;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.groundwork.agent.diagnosis.Sign;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Finds known messages in a text. If there are several, the first in the table counts, so the most
@@ -112,34 +116,26 @@ public final class KnownCauses {
         if (in == null) {
           throw new IllegalStateException(FILE + " is missing from the program");
         }
-        return read(new YAMLFactory().createParser(in));
+        Node table = new Yaml().compose(new InputStreamReader(in, StandardCharsets.UTF_8));
+        return as(SequenceNode.class, table).getValue().stream().map(CauseTable::row).toList();
       } catch (IOException e) {
         throw new UncheckedIOException(FILE + " cannot be read", e);
       }
     }
 
-    private static List<Cause> read(JsonParser parser) throws IOException {
-      List<Cause> causes = new ArrayList<>();
-      require(parser.nextToken() == JsonToken.START_ARRAY, parser);
-      while (parser.nextToken() == JsonToken.START_OBJECT) {
-        causes.add(row(parser));
-      }
-      return causes;
-    }
-
-    private static Cause row(JsonParser parser) throws IOException {
+    private static Cause row(Node node) {
       Map<String, String> row = new HashMap<>();
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        String key = parser.currentName();
-        boolean isKnown = REQUIRED.contains(key) || OPTIONAL.contains(key);
-        require(isKnown && parser.nextToken().isScalarValue(), parser);
-        require(row.put(key, parser.getText().strip()) == null, parser);
+      for (NodeTuple entry : as(MappingNode.class, node).getValue()) {
+        String key = as(ScalarNode.class, entry.getKeyNode()).getValue();
+        String value = as(ScalarNode.class, entry.getValueNode()).getValue();
+        require(REQUIRED.contains(key) || OPTIONAL.contains(key), node);
+        require(row.put(key, value.strip()) == null, node);
       }
       boolean lasts = row.containsKey(LASTS);
-      require(row.keySet().containsAll(REQUIRED), parser);
-      require(row.containsKey("pattern") || row.containsKey("sign"), parser);
+      require(row.keySet().containsAll(REQUIRED), node);
+      require(row.containsKey("pattern") || row.containsKey("sign"), node);
       String[] condition = row.getOrDefault(WHILE, "").split(" ", 2);
-      require(!lasts || "true".equals(row.get(LASTS)), parser);
+      require(!lasts || "true".equals(row.get(LASTS)), node);
       return new Cause(
           row.getOrDefault("name", ""),
           Pattern.compile(row.getOrDefault("pattern", ""), Pattern.MULTILINE),
@@ -151,12 +147,17 @@ public final class KnownCauses {
           condition.length == 2 ? condition[1] : "");
     }
 
-    private static void require(boolean right, JsonParser parser) {
+    private static <T> T as(Class<T> type, Node node) {
+      require(type.isInstance(node), node);
+      return type.cast(node);
+    }
+
+    private static void require(boolean right, Node node) {
       if (!right) {
         throw new IllegalStateException(
             FILE
                 + " has an invalid row (expected name, pattern or sign, means and next) before line "
-                + parser.currentLocation().getLineNr());
+                + (node.getEndMark().getLine() + 1));
       }
     }
   }

@@ -1,7 +1,5 @@
 package io.groundwork.controller.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.groundwork.agent.annotation.Json;
 import io.groundwork.agent.resource.drift.Difference;
 import java.io.IOException;
@@ -12,6 +10,9 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes an event as one line of JSON, in the documented format. The log, which only the owner can
@@ -43,23 +44,21 @@ final class EventJson {
       return null;
     }
     StringWriter out = new StringWriter(256);
-    try (JsonGenerator json = FACTORY.createGenerator(out)) {
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
       json.writeStartObject();
-      json.writeStringField("event", type.value());
-      json.writeStringField("at", clock.instant().truncatedTo(ChronoUnit.MILLIS).toString());
+      json.writeStringProperty("event", type.value());
+      json.writeStringProperty("at", clock.instant().truncatedTo(ChronoUnit.MILLIS).toString());
       new RecordJson(json).fields((Record) event);
       if (log && event instanceof Event.ResourceDone done && !done.drift().isEmpty()) {
         differences(done.drift(), json);
       }
       json.writeEndObject();
-    } catch (IOException e) {
-      throw new IllegalStateException("a string could not be written to memory", e);
     }
     return out.toString();
   }
 
-  private static void differences(List<Difference> drift, JsonGenerator json) throws IOException {
-    json.writeArrayFieldStart("differences");
+  private static void differences(List<Difference> drift, JsonGenerator json) {
+    json.writeArrayPropertyStart("differences");
     for (Difference each : drift) {
       new RecordJson(json).object(bounded(each));
     }

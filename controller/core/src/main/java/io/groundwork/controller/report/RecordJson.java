@@ -1,12 +1,11 @@
 package io.groundwork.controller.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.report.RecordFields.Field;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes records as JSON, with the names that their annotations set. Components that are null are
@@ -21,26 +20,26 @@ final class RecordJson {
   }
 
   /** Writes the record as an object. */
-  void object(Record record) throws IOException {
+  void object(Record record) {
     json.writeStartObject();
     fields(record);
     json.writeEndObject();
   }
 
   /** Writes the components of the record as fields of the current object. */
-  void fields(Record record) throws IOException {
+  void fields(Record record) {
     for (Field field : RecordFields.of(record.getClass()).fields()) {
       Object value = field.get(record);
       if (field.inline() && value instanceof Record inner) {
         fields(inner);
       } else if (value != null && !field.omitted()) {
-        json.writeFieldName(field.name());
+        json.writeName(field.name());
         value(value);
       }
     }
   }
 
-  void value(Object value) throws IOException {
+  void value(Object value) {
     switch (value) {
       case Difference difference -> json.writeString(difference.what());
       case Check check -> json.writeString(check.id());
@@ -55,7 +54,7 @@ final class RecordJson {
       case Map<?, ?> map -> {
         json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName(String.valueOf(entry.getKey()));
+          json.writeName(String.valueOf(entry.getKey()));
           value(entry.getValue());
         }
         json.writeEndObject();

@@ -1,10 +1,12 @@
 package io.groundwork.controller.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.groundwork.agent.facts.Facts;
-import java.io.IOException;
 import java.io.StringWriter;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Creates files for the support archive of a failed run. */
 public final class SupportFiles {
@@ -13,13 +15,18 @@ public final class SupportFiles {
   /** Returns a file with the facts of a host as JSON. */
   public static Event.SupportFile facts(String host, Facts facts) {
     StringWriter out = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(out).useDefaultPrettyPrinter()) {
+    var indented =
+        new ObjectWriteContext.Base() {
+          @Override
+          public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+          }
+        };
+    try (JsonGenerator json = new JsonFactory().createGenerator(indented, out)) {
       json.writeStartObject();
-      json.writeFieldName("facts");
+      json.writeName("facts");
       new RecordJson(json).object(FactsJson.of(facts));
       json.writeEndObject();
-    } catch (IOException e) {
-      throw new IllegalStateException("a string could not be written to memory", e);
     }
     return new Event.SupportFile(host + "/facts.json", out + "\n");
   }

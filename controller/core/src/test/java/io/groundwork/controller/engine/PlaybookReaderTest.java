@@ -15,6 +15,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlaybookReaderTest {
   private static final List<String> KNOWN = List.of("hosts", "jdk", "zookeeper", "kafka");
@@ -43,6 +45,26 @@ class PlaybookReaderTest {
                     .containsExactly(
                         tuple("unknown component 'kafak'", 2, 14),
                         tuple("unknown key 'when'", 3, 20)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yes", "0644", "1_000", "~", "2020-01-01"})
+  void aTitleIsReadAsItIsWritten(String title) throws Exception {
+    assertThat(read("plays:\n- {play: " + title + ", component: jdk}\n").plays())
+        .containsExactly(new Play(title, "jdk", "all"));
+  }
+
+  @Test
+  void aSyntaxErrorIsReportedAfterTheLastValidPart() {
+    assertThatThrownBy(() -> read("plays:\n- {component: jdk]\n"))
+        .isInstanceOfSatisfying(
+            PlaybookException.class,
+            e -> {
+              assertThat(e.problems())
+                  .extracting(Problem::line, Problem::column)
+                  .containsExactly(tuple(2, 18));
+              assertThat(e.problems().get(0).message()).startsWith("invalid YAML: while parsing");
+            });
   }
 
   @Test

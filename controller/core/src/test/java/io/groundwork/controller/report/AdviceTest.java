@@ -2,7 +2,6 @@ package io.groundwork.controller.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.controller.checklist.DiskChecklist;
 import io.groundwork.controller.fixture.AdviceJson;
 import io.groundwork.controller.report.Advice.Premise;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class AdviceTest {
   private static final Advice ADVICE =
@@ -41,7 +41,8 @@ class AdviceTest {
       assertThat(line)
           .contains(
               """
-        "advice":[{"if":"always","steps":[{"host":"node2","task":"mount-disk","subject":"/data"},{"again":[]}]},""");
+              "advice":[{"if":"always","steps":[{"host":"node2","task":"mount-disk","subject":"/data"},{"again":[]}]},\
+              """);
       assertThat(AdviceJson.read(new ObjectMapper().readTree(line))).isEqualTo(ADVICE);
     }
   }

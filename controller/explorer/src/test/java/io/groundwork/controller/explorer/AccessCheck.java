@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.CredentialHistory.Credential;
 import io.groundwork.controller.explorer.Violation.Check;
 import io.groundwork.controller.lab.ClientSettings;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Logs in with the present and the retired credentials of users, brokers, workers and connectors.
@@ -100,8 +100,8 @@ final class AccessCheck {
     }
     String path = "security/users/" + name;
     JsonNode user = inventory.at(path);
-    String login = user.path("login").asText("password");
-    String password = user.path("password").asText();
+    String login = user.path("login").asString("password");
+    String password = user.path("password").asString("");
     return new Credential(
         "user " + name,
         login + " " + password,

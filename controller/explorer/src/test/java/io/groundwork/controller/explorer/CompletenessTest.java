@@ -2,7 +2,6 @@ package io.groundwork.controller.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.command.execution.CommandNames;
 import io.groundwork.controller.command.execution.SettingNames;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Fails the build for a setting or a command that is neither in steps.yaml nor in left-out.yaml.
@@ -73,12 +73,10 @@ class CompletenessTest {
   @Test
   void noReasonIsOutdated() {
     assertThat(excused)
-        .allMatch(
-            name ->
-                settings.stream()
-                    .anyMatch(
-                        setting ->
-                            SettingNames.covers(name, setting) && !generated.contains(setting)));
+        .allMatch(name ->
+            settings.stream()
+                .anyMatch(
+                    setting -> SettingNames.covers(name, setting) && !generated.contains(setting)));
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.groundwork.controller.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.CredentialHistory.Credential;
 import io.groundwork.controller.explorer.Ledger.Content;
 import io.groundwork.controller.explorer.Ledger.Message;
@@ -14,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests what the checks expect of messages, permissions, credentials and a fresh install. */
 class ExpectedValuesTest {

@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
 
 /** Runs generated sequences and stored ones. A failure ends only its own sequence. */
 final class Exploration {
@@ -166,12 +166,11 @@ final class Exploration {
   Sequence shorten(Sequence sequence, Violation violation, Path file) {
     Sequence failing = new Sequence(sequence.world(), violation.check, sequence.steps());
     failing.write(file, violation.getMessage());
-    return failing.shorten(
-        shorter -> {
-          Optional<Violation> same = replay(shorter).filter(each -> each.check == violation.check);
-          same.ifPresent(each -> shorter.write(file, each.getMessage()));
-          return same.isPresent();
-        });
+    return failing.shorten(shorter -> {
+      Optional<Violation> same = replay(shorter).filter(each -> each.check == violation.check);
+      same.ifPresent(each -> shorter.write(file, each.getMessage()));
+      return same.isPresent();
+    });
   }
 
   /** These steps belong to the world, so a shorter sequence keeps them. */

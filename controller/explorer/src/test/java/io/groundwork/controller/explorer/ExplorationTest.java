@@ -2,7 +2,6 @@ package io.groundwork.controller.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.IntNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import io.groundwork.controller.lab.Lab;
 import java.io.OutputStream;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.IntNode;
 
 class ExplorationTest {
   private static final List<World> WORLDS =

@@ -1,14 +1,14 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One version of the operator's inventory, with {@link Placeholders} for what depends on the lab. A
@@ -20,17 +20,15 @@ record InventoryVersion(ObjectNode tree) {
   /** Returns a copy with these values by path. A null removes the setting. */
   InventoryVersion with(Map<String, JsonNode> edits) {
     ObjectNode copy = tree.deepCopy();
-    edits.forEach(
-        (path, value) -> {
-          JsonPointer at = pointer(path);
-          String name = at.last().getMatchingProperty();
-          if (!value.isNull()) {
-            copy.withObject(at.head(), JsonNode.OverwriteMode.ALL, false)
-                .set(name, value.deepCopy());
-          } else if (copy.at(at.head()) instanceof ObjectNode parent) {
-            parent.remove(name);
-          }
-        });
+    edits.forEach((path, value) -> {
+      JsonPointer at = pointer(path);
+      String name = at.last().getMatchingProperty();
+      if (!value.isNull()) {
+        copy.withObject(at.head(), JsonNode.OverwriteMode.ALL, false).set(name, value.deepCopy());
+      } else if (copy.at(at.head()) instanceof ObjectNode parent) {
+        parent.remove(name);
+      }
+    });
     return new InventoryVersion(copy);
   }
 
@@ -45,11 +43,10 @@ record InventoryVersion(ObjectNode tree) {
   Collection<Map<String, JsonNode>> editsByPartTo(InventoryVersion other) {
     Map<String, Map<String, JsonNode>> parts = new TreeMap<>();
     editsTo(other)
-        .forEach(
-            (path, value) ->
-                parts
-                    .computeIfAbsent(path.replaceFirst("(.)/.*", "$1"), part -> new TreeMap<>())
-                    .put(path, value));
+        .forEach((path, value) ->
+            parts
+                .computeIfAbsent(path.replaceFirst("(.)/.*", "$1"), part -> new TreeMap<>())
+                .put(path, value));
     return parts.values();
   }
 
@@ -78,7 +75,7 @@ record InventoryVersion(ObjectNode tree) {
     String[] parts = condition.split("=", 2);
     return parts.length == 1
         ? !at(parts[0]).isMissingNode()
-        : at(parts[0]).asText().equals(parts[1]);
+        : at(parts[0]).asString("").equals(parts[1]);
   }
 
   List<String> names(String path) {

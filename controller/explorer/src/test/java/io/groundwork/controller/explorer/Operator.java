@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.NullNode;
 
 /**
  * Takes the steps of one sequence, and checks each. A command may leave the cluster unfinished, so

@@ -1,11 +1,11 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Computes what a user may do, from the inventory's text and Kafka's rules for ACLs. */
 final class Permissions {
@@ -55,11 +55,10 @@ final class Permissions {
     }
     for (String setting : List.of("groups", "transactions")) {
       NAMES.stream()
-          .filter(
-              name ->
-                  isAdministrator
-                      || Yaml.texts(user.path(setting)).stream()
-                          .anyMatch(pattern -> matches(pattern, name)))
+          .filter(name ->
+              isAdministrator
+                  || Yaml.texts(user.path(setting)).stream()
+                      .anyMatch(pattern -> matches(pattern, name)))
           .forEach(name -> allowed.add(setting + " " + name));
     }
     return allowed;

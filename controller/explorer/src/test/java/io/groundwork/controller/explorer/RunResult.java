@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import io.groundwork.controller.fixture.AdviceJson;
 import io.groundwork.controller.report.Advice.Premise;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The exit code and the events of one command.
@@ -29,7 +29,7 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
       Set.of(Premise.ALWAYS, Premise.DATA_LOST, Premise.REINSTALLED, Premise.COPY_UNNEEDED);
 
   private Stream<JsonNode> eventsOf(String kind) {
-    return events.stream().filter(event -> event.path("event").asText().equals(kind));
+    return events.stream().filter(event -> event.path("event").asString("").equals(kind));
   }
 
   /** Returns this result, unless its exit code is one that no input may cause. */
@@ -45,8 +45,9 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
     return (exit == 3 || exit == 5)
         && !mentions("fail-over begun")
         && eventsOf("resource")
-            .noneMatch(event -> event.path("outcome").asText().matches("changed|stuck"))
-        && eventsOf("note").noneMatch(event -> event.path("text").asText().startsWith("stage "));
+            .noneMatch(event -> event.path("outcome").asString("").matches("changed|stuck"))
+        && eventsOf("note")
+            .noneMatch(event -> event.path("text").asString("").startsWith("stage "));
   }
 
   boolean hasInvalidInventory() {
@@ -62,14 +63,13 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
     // A numbered stage and a lock-out announce their restarts in a sentence, without the hosts.
     String sentence =
         "\\d+\\. .*restart.*|.*restarts may follow.*: (.*, )?" + component + "(, .*)?";
-    return eventsOf("note").anyMatch(note -> note.path("text").asText().matches(sentence))
+    return eventsOf("note").anyMatch(note -> note.path("text").asString("").matches(sentence))
         || eventsOf("changes")
             .flatMap(event -> event.path("components").valueStream())
-            .filter(change -> change.path("component").asText().equals(component))
-            .anyMatch(
-                change ->
-                    Yaml.texts(change.path("restarts")).contains(host)
-                        || Yaml.texts(change.path("starts")).contains(host));
+            .filter(change -> change.path("component").asString("").equals(component))
+            .anyMatch(change ->
+                Yaml.texts(change.path("restarts")).contains(host)
+                    || Yaml.texts(change.path("starts")).contains(host));
   }
 
   /** Returns the commands of the remedies that apply, from the errors with typed advice. */
@@ -87,17 +87,15 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
 
   private Stream<String> commandsIf(Set<Premise> premises) {
     return errors()
-        .flatMap(
-            event ->
-                AdviceJson.read(event).remedies().stream()
-                    .filter(each -> premises.contains(each.premise()))
-                    .limit(1))
+        .flatMap(event ->
+            AdviceJson.read(event).remedies().stream()
+                .filter(each -> premises.contains(each.premise()))
+                .limit(1))
         .flatMap(remedy -> remedy.steps().stream())
-        .flatMap(
-            step ->
-                step instanceof AdviceStep.RunCommand run
-                    ? Stream.of(String.join(" ", run.arguments()))
-                    : Stream.empty());
+        .flatMap(step ->
+            step instanceof AdviceStep.RunCommand run
+                ? Stream.of(String.join(" ", run.arguments()))
+                : Stream.empty());
   }
 
   private static Stream<String> commandsIn(String text) {
@@ -111,27 +109,25 @@ record RunResult(String arguments, int exit, List<JsonNode> events, boolean faul
             errors()
                 .filter(event -> !event.has("advice"))
                 .flatMap(event -> commandsIn(event.toString())))
-        .map(
-            command ->
-                exit == 4
-                    ? command.replaceAll("--host (\\S+)", "$0 --host-key <host-key:$1>")
-                    : command)
+        .map(command ->
+            exit == 4
+                ? command.replaceAll("--host (\\S+)", "$0 --host-key <host-key:$1>")
+                : command)
         .distinct()
         .toList();
   }
 
   private Stream<JsonNode> errors() {
     return events.stream()
-        .filter(
-            event ->
-                switch (event.path("event").asText()) {
-                  case "failed" -> true;
-                  case "problem" -> event.path("severity").asText().equals("error");
-                  case "finding" -> event.path("level").asText().equals("error");
-                  case "gate" -> !event.path("verdict").asText().equals("pass");
-                  case "resource" -> event.path("outcome").asText().matches("stuck|would-change");
-                  default -> false;
-                });
+        .filter(event ->
+            switch (event.path("event").asString("")) {
+              case "failed" -> true;
+              case "problem" -> event.path("severity").asString("").equals("error");
+              case "finding" -> event.path("level").asString("").equals("error");
+              case "gate" -> !event.path("verdict").asString("").equals("pass");
+              case "resource" -> event.path("outcome").asString("").matches("stuck|would-change");
+              default -> false;
+            });
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Answers each command as a test says, and otherwise with success. */
 final class ScriptedCluster implements ExploredCluster {
@@ -40,7 +40,7 @@ final class ScriptedCluster implements ExploredCluster {
 
   @Override
   public RunResult run(InventoryVersion inventory, String arguments) {
-    journal.add(arguments + " with " + inventory.at("kafka/heap").asText());
+    journal.add(arguments + " with " + inventory.at("kafka/heap").asString(""));
     return Objects.requireNonNullElse(
         answers.getOrDefault(arguments, new ArrayDeque<>()).poll(), result(arguments, 0));
   }

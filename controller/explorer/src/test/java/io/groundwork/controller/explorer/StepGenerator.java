@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +9,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Draws the next step. It prefers pairs of kinds that have not run, and kinds that have run rarely.
@@ -194,17 +194,15 @@ final class StepGenerator {
   private List<Map<String, JsonNode>> wrongValues(InventoryVersion present) {
     JsonNode wrong = WRONG_VALUES.get(random.nextInt(WRONG_VALUES.size()));
     return StepKind.ALL.stream()
-        .flatMap(
-            kind ->
-                kind.when().stream().allMatch(present::has) && kind.part() == null
-                    ? kind.edits().stream()
-                    : Stream.empty())
+        .flatMap(kind ->
+            kind.when().stream().allMatch(present::has) && kind.part() == null
+                ? kind.edits().stream()
+                : Stream.empty())
         .flatMap(edits -> edits.entrySet().stream())
-        .filter(
-            edit ->
-                edit.getValue().isValueNode()
-                    && !edit.getValue().isNull()
-                    && !edit.getValue().asText().contains("<node"))
+        .filter(edit ->
+            edit.getValue().isValueNode()
+                && !edit.getValue().isNull()
+                && !edit.getValue().asString("").contains("<node"))
         .map(edit -> Map.of(edit.getKey(), wrong))
         .distinct()
         .toList();

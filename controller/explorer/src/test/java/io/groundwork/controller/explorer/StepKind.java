@@ -1,11 +1,11 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** An entry of steps.yaml, from which concrete steps are drawn. */
 record StepKind(

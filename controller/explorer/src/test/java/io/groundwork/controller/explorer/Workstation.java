@@ -1,6 +1,5 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.explorer.Violation.Check;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs Groundwork's command line with the operator's folder: inventories, CA, saved plan and logs.

@@ -1,11 +1,11 @@
 package io.groundwork.controller.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The cluster from which a sequence starts, as the inventories that are installed in turn. */
 record World(String name, List<InventoryVersion> installs) {

@@ -2,10 +2,10 @@ package io.groundwork.controller.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Masks secrets that are written to files in another form than in the inventory. */
 class InventorySecretsTest {
@@ -30,7 +30,7 @@ class InventorySecretsTest {
   }
 
   private static String json(String text) {
-    return String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text));
+    return String.valueOf(JsonStringEncoder.getInstance().quoteAsCharArray(text));
   }
 
   @Test

@@ -1,12 +1,11 @@
 package io.groundwork.controller.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds the output and the exit code of a command. */
 public record CommandOutput(List<String> command, int exit, String out, String err, long millis) {
@@ -28,27 +27,26 @@ public record CommandOutput(List<String> command, int exit, String out, String e
   public List<JsonNode> events() {
     ObjectMapper json = new ObjectMapper();
     return out.lines()
-        .map(
-            line -> {
-              try {
-                return json.readTree(line);
-              } catch (IOException e) {
-                throw new UncheckedIOException("not JSON: " + line, e);
-              }
-            })
+        .map(line -> {
+          try {
+            return json.readTree(line);
+          } catch (JacksonException e) {
+            throw new IllegalStateException("not JSON: " + line, e);
+          }
+        })
         .toList();
   }
 
   /** Returns the events of one kind. */
   public List<JsonNode> events(String kind) {
-    return events().stream().filter(e -> e.path("event").asText().equals(kind)).toList();
+    return events().stream().filter(e -> e.path("event").asString("").equals(kind)).toList();
   }
 
   /** Returns the summary, which must be the last line. */
   public JsonNode summary() {
     List<JsonNode> events = events();
     JsonNode last = events.get(events.size() - 1);
-    if (!last.path("event").asText().equals("summary")) {
+    if (!last.path("event").asString("").equals("summary")) {
       throw new AssertionError("no summary at the end\n" + this);
     }
     return last;
@@ -61,15 +59,15 @@ public record CommandOutput(List<String> command, int exit, String out, String e
 
   /** Returns a list of hosts from the run's summary. */
   public List<String> hosts(String field) {
-    return summary().path(field).valueStream().map(JsonNode::asText).toList();
+    return summary().path(field).valueStream().map(each -> each.asString("")).toList();
   }
 
   /** Returns the host and name of every resource that the run changed. */
   public Set<String> changedResources() {
     Set<String> changed = new TreeSet<>();
     for (JsonNode event : events("resource")) {
-      if (event.path("outcome").asText().equals("changed")) {
-        changed.add(event.path("host").asText() + " " + event.path("resource").asText());
+      if (event.path("outcome").asString("").equals("changed")) {
+        changed.add(event.path("host").asString("") + " " + event.path("resource").asString(""));
       }
     }
     return changed;

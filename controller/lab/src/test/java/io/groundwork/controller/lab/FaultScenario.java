@@ -2,7 +2,6 @@ package io.groundwork.controller.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs a change that restarts two brokers or two controllers of Kafka 4 under load, and injects one
@@ -91,8 +91,8 @@ public final class FaultScenario implements AutoCloseable {
     CommandOutput output = run.await(LIMIT).expectExit(exit);
     assertThat(output.hosts("whole")).doesNotContain(victim, last);
     List<JsonNode> errors = new ArrayList<>(output.events("failed"));
-    errors.forEach(
-        e -> assertThat(List.of("what", "why", "do")).allMatch(f -> !e.path(f).asText().isEmpty()));
+    errors.forEach(e ->
+        assertThat(List.of("what", "why", "do")).allMatch(f -> !e.path(f).asString("").isEmpty()));
     assertThat(process(last)).as("the last member must not restart").isEqualTo(processes.get(last));
     return output;
   }

@@ -106,8 +106,8 @@ public final class Migrations {
   /** Returns the names of the gates that have passed in a run. */
   public static List<String> passed(CommandOutput run) {
     return run.events("gate").stream()
-        .filter(gate -> gate.path("verdict").asText().equals("pass"))
-        .map(gate -> gate.path("gate").asText())
+        .filter(gate -> gate.path("verdict").asString("").equals("pass"))
+        .map(gate -> gate.path("gate").asString(""))
         .toList();
   }
 

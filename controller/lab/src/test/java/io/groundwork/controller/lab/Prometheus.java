@@ -1,7 +1,5 @@
 package io.groundwork.controller.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Debian's Prometheus with the files of {@code groundwork metrics}. Only their times are shortened:
@@ -64,11 +64,11 @@ public final class Prometheus implements AutoCloseable {
   }
 
   public List<String> dashboardQueries() throws IOException {
-    return JSON.readTree(files.resolve("dashboard.json").toFile()).findValuesAsText("expr");
+    return JSON.readTree(files.resolve("dashboard.json").toFile()).findValuesAsString("expr");
   }
 
   public List<String> alertNames() throws IOException {
-    return get("rules").at("/groups/0/rules").findValuesAsText("name");
+    return get("rules").at("/groups/0/rules").findValuesAsString("name");
   }
 
   /** Returns each alert that fires as its name and summary. */
@@ -76,12 +76,11 @@ public final class Prometheus implements AutoCloseable {
     return get("alerts")
         .get("alerts")
         .valueStream()
-        .filter(alert -> alert.get("state").asText().equals("firing"))
-        .map(
-            alert ->
-                alert.at("/labels/alertname").asText()
-                    + ": "
-                    + alert.at("/annotations/summary").asText())
+        .filter(alert -> alert.get("state").asString("").equals("firing"))
+        .map(alert ->
+            alert.at("/labels/alertname").asString("")
+                + ": "
+                + alert.at("/annotations/summary").asString(""))
         .toList();
   }
 

@@ -2,11 +2,11 @@ package io.groundwork.controller.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code rebuild} and the commands around it with one inventory. */
 public record Rebuilds(Lab lab, HostsYaml inventory) {
@@ -44,11 +44,11 @@ public record Rebuilds(Lab lab, HostsYaml inventory) {
   public static String missingDataFinding(CommandOutput run, String node) {
     List<JsonNode> gone =
         run.events("finding").stream()
-            .filter(finding -> finding.path("check").asText().equals("data-gone"))
+            .filter(finding -> finding.path("check").asString("").equals("data-gone"))
             .toList();
     assertThat(gone).hasSize(1);
-    assertThat(gone.get(0).path("host").asText()).isEqualTo(node);
-    assertThat(gone.get(0).path("level").asText()).isEqualTo("error");
+    assertThat(gone.get(0).path("host").asString("")).isEqualTo(node);
+    assertThat(gone.get(0).path("level").asString("")).isEqualTo("error");
     return gone.get(0).toString();
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.AdviceFollower;
 import io.groundwork.controller.fixture.AdviceJson;
 import io.groundwork.controller.fixture.HostsYaml;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Follows Groundwork's advice on the lab, with a script for each kind of work on a host. */
 public final class ScriptedOperator extends AdviceFollower {
@@ -55,11 +55,10 @@ public final class ScriptedOperator extends AdviceFollower {
     CommandOutput output = once(command.toArray(String[]::new));
     List<JsonNode> errors =
         output.events().stream()
-            .filter(
-                each ->
-                    each.path("level").asText().equals("error")
-                        || each.path("check").asText().equals("disk-full")
-                        || (!each.has("level") && (each.has("why") || each.has("error"))))
+            .filter(each ->
+                each.path("level").asString("").equals("error")
+                    || each.path("check").asString("").equals("disk-full")
+                    || (!each.has("level") && (each.has("why") || each.has("error"))))
             .toList();
     String problems = errors.stream().map(JsonNode::toString).collect(Collectors.joining("\n"));
     System.out.println(
@@ -74,7 +73,7 @@ public final class ScriptedOperator extends AdviceFollower {
         command,
         output.exit(),
         errors.stream()
-            .map(each -> new Offer(each.path("host").textValue(), AdviceJson.read(each)))
+            .map(each -> new Offer(each.path("host").stringValue(null), AdviceJson.read(each)))
             .toList(),
         problems);
   }

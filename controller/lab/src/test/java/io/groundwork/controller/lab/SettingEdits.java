@@ -39,14 +39,13 @@ public record SettingEdits(Lab lab) {
   /** Returns the findings of a level, one in each line. */
   public static String findings(CommandOutput output, String level) {
     return output.events("finding").stream()
-        .filter(each -> each.path("level").asText().equals(level))
-        .map(
-            each ->
-                each.path("check").asText()
-                    + ": "
-                    + each.path("seen").asText()
-                    + " "
-                    + each.path("do").asText())
+        .filter(each -> each.path("level").asString("").equals(level))
+        .map(each ->
+            each.path("check").asString("")
+                + ": "
+                + each.path("seen").asString("")
+                + " "
+                + each.path("do").asString(""))
         .collect(Collectors.joining("\n"));
   }
 

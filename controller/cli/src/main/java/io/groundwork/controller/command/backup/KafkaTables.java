@@ -36,7 +36,7 @@ final class KafkaTables {
   private KafkaTables() {}
 
   /** Returns the files by name. */
-  static Map<String, byte[]> write(Backup.Kafka kafka) throws IOException {
+  static Map<String, byte[]> write(Backup.Kafka kafka) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     files.put(
         CLUSTER,
@@ -121,8 +121,7 @@ final class KafkaTables {
     return files;
   }
 
-  private static <T> byte[] lines(List<T> rows, Function<T, Map<String, Object>> fields)
-      throws IOException {
+  private static <T> byte[] lines(List<T> rows, Function<T, Map<String, Object>> fields) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     for (T row : rows) {
       text.writeBytes(

@@ -2,12 +2,12 @@ package io.groundwork.controller.command.bundle;
 
 import static io.groundwork.controller.archive.ArchiveLocator.sha256;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.component.Bundle;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Provides the files of a bundle. Collecting and checking ask it for the same ones. */
 public final class BundleFolder {
@@ -106,7 +107,10 @@ public final class BundleFolder {
 
   private void writeIndex() throws IOException {
     Path next = path.resolve(".index");
-    new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(next.toFile(), index);
+    var writer = JsonMapper.builderWithJackson2Defaults().build().writerWithDefaultPrettyPrinter();
+    try (var out = new FileOutputStream(next.toFile())) {
+      out.write(writer.writeValueAsBytes(index));
+    }
     Files.move(next, path.resolve(Bundle.INDEX), StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -3,11 +3,11 @@ package io.groundwork.controller.command.execution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.groundwork.controller.command.CommandLineFactory;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.inventory.schema.InventorySchema;
 import java.io.ByteArrayOutputStream;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Validates the example inventories, and what Kafka 4 does not allow, as a user does. */
 class ExampleInventoriesTest {
   private static final Path EXAMPLES = Path.of("../inventory/examples");
-  private static final JsonSchema SCHEMA =
-      JsonSchemaFactory.getInstance(VersionFlag.V202012)
+  private static final Schema SCHEMA =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
           .getSchema(InventorySchema.generate(new ComponentRegistry().schemas()));
 
   /** Runs the command without its output, and returns its exit code. */
@@ -65,7 +65,7 @@ class ExampleInventoriesTest {
   @ParameterizedTest
   @MethodSource("examples")
   void theSchemaForEditorsAcceptsEveryExample(Path example) throws IOException {
-    assertThat(SCHEMA.validate(new YAMLMapper().readTree(Files.readString(example)))).isEmpty();
+    assertThat(SCHEMA.validate(YamlValues.parse(Files.readString(example)))).isEmpty();
   }
 
   /** Each of these settings alone contradicts the others. */

@@ -1,7 +1,5 @@
 package io.groundwork.controller.command.execution;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.controller.command.CommandLineFactory;
 import io.groundwork.controller.report.JsonFields;
 import io.groundwork.inventory.schema.InventorySchema;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Lists what users' files and scripts rely on: settings, commands, flags and JSON fields. */
 final class PublicInterface {
@@ -48,7 +48,7 @@ final class PublicInterface {
 
   private void addSettings(String path, JsonNode node) {
     if (node.has("$ref")) {
-      addSettings(path, schema.at(node.get("$ref").asText().substring(1)));
+      addSettings(path, schema.at(node.get("$ref").asString("").substring(1)));
     }
     for (String choice : List.of("anyOf", "oneOf", "allOf")) {
       node.path(choice).forEach(each -> addSettings(path, each));
@@ -62,8 +62,8 @@ final class PublicInterface {
     }
     node.path("enum")
         .valueStream()
-        .filter(JsonNode::isTextual)
-        .forEach(value -> lines.add("setting " + path + " = " + value.asText()));
+        .filter(JsonNode::isString)
+        .forEach(value -> lines.add("setting " + path + " = " + value.asString("")));
   }
 
   private void add(String parent, String name, JsonNode setting) {

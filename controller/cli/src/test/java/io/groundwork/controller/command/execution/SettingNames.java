@@ -1,7 +1,5 @@
 package io.groundwork.controller.command.execution;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.inventory.schema.InventorySchema;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads the names of all settings from the JSON Schema. */
 public final class SettingNames {
@@ -43,7 +43,7 @@ public final class SettingNames {
     List<JsonNode> inner =
         new ArrayList<>(List.of(node.path("items"), node.path("additionalProperties")));
     if (node.has("$ref")) {
-      inner.add(schema.at(node.get("$ref").asText().substring(1)));
+      inner.add(schema.at(node.get("$ref").asString("").substring(1)));
     }
     Stream.of("anyOf", "oneOf", "allOf").forEach(key -> node.path(key).forEach(inner::add));
     List<JsonNode> shapes = new ArrayList<>(List.of(node));

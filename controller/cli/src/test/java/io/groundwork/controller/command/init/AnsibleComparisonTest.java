@@ -3,9 +3,6 @@ package io.groundwork.controller.command.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.inventory.ComponentSchema;
 import java.io.IOException;
@@ -26,6 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Compares what init takes from generated inventories with what ansible-inventory lists. */
 class AnsibleComparisonTest {
@@ -143,19 +143,17 @@ class AnsibleComparisonTest {
 
   private String ini(Map<String, Group> groups) {
     StringBuilder text = new StringBuilder();
-    groups.forEach(
-        (name, group) -> {
-          text.append(name.equals("ungrouped") ? "" : "[" + name + "]\n");
-          group
-              .hosts()
-              .forEach(
-                  (pattern, own) ->
-                      text.append(pattern + pairs(own, " ") + (oneIn(4) ? " # old\n" : "\n")));
-          text.append("[" + name + ":vars]" + pairs(group.vars(), "\n") + "\n");
-          if (!group.children().isEmpty()) {
-            text.append("[" + name + ":children]\n" + String.join("\n", group.children()) + "\n");
-          }
-        });
+    groups.forEach((name, group) -> {
+      text.append(name.equals("ungrouped") ? "" : "[" + name + "]\n");
+      group
+          .hosts()
+          .forEach((pattern, own) ->
+              text.append(pattern + pairs(own, " ") + (oneIn(4) ? " # old\n" : "\n")));
+      text.append("[" + name + ":vars]" + pairs(group.vars(), "\n") + "\n");
+      if (!group.children().isEmpty()) {
+        text.append("[" + name + ":children]\n" + String.join("\n", group.children()) + "\n");
+      }
+    });
     return text.toString();
   }
 
@@ -168,13 +166,12 @@ class AnsibleComparisonTest {
 
   private static String yaml(Map<String, Group> groups) {
     ObjectNode all = YAML.createObjectNode();
-    groups.forEach(
-        (name, group) -> {
-          ObjectNode node = all.putObject(name);
-          node.set("hosts", YAML.valueToTree(group.hosts()));
-          node.set("vars", YAML.valueToTree(group.vars()));
-          group.children().forEach(node.putObject("children")::putNull);
-        });
+    groups.forEach((name, group) -> {
+      ObjectNode node = all.putObject(name);
+      node.set("hosts", YAML.valueToTree(group.hosts()));
+      node.set("vars", YAML.valueToTree(group.vars()));
+      group.children().forEach(node.putObject("children")::putNull);
+    });
     return all.toPrettyString();
   }
 
@@ -211,18 +208,18 @@ class AnsibleComparisonTest {
     JsonNode written = YAML.readTree(starter.text(SudoPassword.NONE, folder));
     Map<String, String> logins = new TreeMap<>();
     for (Map.Entry<String, JsonNode> host : written.get("hosts").properties()) {
-      ObjectNode ssh = written.get("ssh").deepCopy();
+      ObjectNode ssh = (ObjectNode) written.get("ssh").deepCopy();
       host.getValue()
           .path("ssh")
           .properties()
           .forEach(each -> ssh.set(each.getKey(), each.getValue()));
       logins.put(
           host.getKey(),
-          ssh.path("user").asText()
+          ssh.path("user").asString("")
               + "@"
-              + host.getValue().get("address").asText()
+              + host.getValue().get("address").asString("")
               + ":"
-              + ssh.path("port").asText("22"));
+              + ssh.path("port").asString("22"));
     }
     return logins;
   }
@@ -252,12 +249,12 @@ class AnsibleComparisonTest {
     Map<String, String> logins = new TreeMap<>();
     for (JsonNode group : list) {
       for (JsonNode host : group.path("hosts")) {
-        JsonNode own = list.at("/_meta/hostvars").path(host.asText());
+        JsonNode own = list.at("/_meta/hostvars").path(host.asString(""));
         logins.put(
-            host.asText(),
+            host.asString(""),
             value(own, "user", "root")
                 + "@"
-                + value(own, "host", host.asText())
+                + value(own, "host", host.asString(""))
                 + ":"
                 + value(own, "port", "22"));
       }
@@ -269,6 +266,6 @@ class AnsibleComparisonTest {
   private static String value(JsonNode variables, String name, String otherwise) {
     return variables
         .path("ansible_ssh_" + name)
-        .asText(variables.path("ansible_" + name).asText(otherwise));
+        .asString(variables.path("ansible_" + name).asString(otherwise));
   }
 }

@@ -2,7 +2,6 @@ package io.groundwork.controller.command.rebuild;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.node.DirectoryState;
 import io.groundwork.agent.node.DirectoryState.Content;
 import io.groundwork.agent.node.DirectoryState.FileSystemId;
@@ -30,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Rebuilds nodes of a cluster with the control planes cp1 to cp3, with the real component. */
 @Timeout(60)
@@ -144,14 +145,15 @@ class NodeRebuildTest {
         .containsOnly(away);
     assertThat(kubernetes.queries(KubernetesQuery.Temporary.class))
         .isNotEmpty()
-        .allSatisfy(
-            each ->
-                assertThat(
-                        new YAMLMapper()
-                            .readTree(each.manifest())
-                            .at("/spec/template/spec/affinity/nodeAffinity")
-                            .toString())
-                    .contains("NotIn", '"' + away + '"'));
+        .allSatisfy(each ->
+            assertThat(
+                    YAMLMapper.builder()
+                        .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .build()
+                        .readTree(each.manifest())
+                        .at("/spec/template/spec/affinity/nodeAffinity")
+                        .toString())
+                .contains("NotIn", '"' + away + '"'));
   }
 
   @ParameterizedTest

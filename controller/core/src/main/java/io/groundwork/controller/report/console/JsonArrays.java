@@ -1,7 +1,7 @@
 package io.groundwork.controller.report.console;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.List;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Writes nested lists of whole numbers and texts as JSON, for the page's script. */
 final class JsonArrays {

@@ -2,7 +2,6 @@ package io.groundwork.controller.report.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** A tab of Chromium that stays open, driven by the DevTools protocol over a pipe. */
 public final class BrowserTab extends OpenPage implements AutoCloseable {
@@ -34,11 +34,12 @@ public final class BrowserTab extends OpenPage implements AutoCloseable {
     command.addAll(HeadlessBrowser.command(work, "--remote-debugging-pipe", "--no-startup-window"));
     log = work.resolve("chromium.err");
     process = new ProcessBuilder(command).redirectError(log.toFile()).start();
-    String tab = send("Target.createTarget", Map.of("url", "about:blank")).get("targetId").asText();
+    String tab =
+        send("Target.createTarget", Map.of("url", "about:blank")).get("targetId").asString("");
     session =
         send("Target.attachToTarget", Map.of("targetId", tab, "flatten", true))
             .get("sessionId")
-            .asText();
+            .asString("");
     send("Network.enable", Map.of());
     resize(1280);
   }
@@ -62,7 +63,7 @@ public final class BrowserTab extends OpenPage implements AutoCloseable {
     if (answer.has("exceptionDetails")) {
       throw new AssertionError(script + " failed: " + answer);
     }
-    return answer.path("result").path("value").asText();
+    return answer.path("result").path("value").asString("");
   }
 
   @Override
@@ -109,8 +110,8 @@ public final class BrowserTab extends OpenPage implements AutoCloseable {
       JsonNode message;
       do {
         message = receive();
-        if (message.path("method").asText().equals("Network.requestWillBeSent")) {
-          requests.add(message.at("/params/request/url").asText());
+        if (message.path("method").asString("").equals("Network.requestWillBeSent")) {
+          requests.add(message.at("/params/request/url").asString(""));
         }
       } while (message.path("id").asInt() != lastId);
       if (message.has("error")) {

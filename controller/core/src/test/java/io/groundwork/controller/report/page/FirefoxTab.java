@@ -1,6 +1,5 @@
 package io.groundwork.controller.report.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** A tab of Debian's firefox-esr, driven by WebDriver BiDi. */
 public final class FirefoxTab extends OpenPage implements AutoCloseable {
@@ -60,7 +60,7 @@ public final class FirefoxTab extends OpenPage implements AutoCloseable {
               .buildAsync(address(log), new MessageListener())
               .join();
       send("session.new", Map.of("capabilities", Map.of()));
-      context = send("browsingContext.create", Map.of("type", "tab")).get("context").asText();
+      context = send("browsingContext.create", Map.of("type", "tab")).get("context").asString("");
       send(
           "session.subscribe",
           Map.of("events", List.of("log.entryAdded"), "contexts", List.of(context)));
@@ -97,7 +97,7 @@ public final class FirefoxTab extends OpenPage implements AutoCloseable {
     if (answer.has("exceptionDetails")) {
       throw new AssertionError(script + " failed: " + answer);
     }
-    return answer.at("/result/value").asText();
+    return answer.at("/result/value").asString("");
   }
 
   @Override
@@ -135,7 +135,7 @@ public final class FirefoxTab extends OpenPage implements AutoCloseable {
         if (message.path("id").asInt() == lastId) {
           return message.get("result");
         }
-        console.add(message.at("/params/text").asText());
+        console.add(message.at("/params/text").asString(""));
       }
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(method + " failed", e);

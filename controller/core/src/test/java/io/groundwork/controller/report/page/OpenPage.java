@@ -1,9 +1,9 @@
 package io.groundwork.controller.report.page;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads a page and uses it by keyboard, in any browser. */
 public abstract class OpenPage {

@@ -3,8 +3,6 @@ package io.groundwork.controller.component.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
@@ -21,6 +19,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Checks how services serve their metrics, and the files for Prometheus and Grafana. */
 class MetricsComponentTest {
@@ -149,14 +149,13 @@ class MetricsComponentTest {
             "{\"targets\":[\"10.77.0.11:9100\"],"
                 + "\"labels\":{\"job\":\"node-exporter\",\"cluster\":\"lab\",\"host\":\"node1\"}}");
     assertThat(yaml.readTree(texts.get("alerts.yaml")).at("/groups/0/rules"))
-        .allSatisfy(
-            rule -> {
-              assertThat(rule.path("expr").asText())
-                  .containsPattern("\\{(groundwork_)?cluster=\"lab\"");
-              assertThat(rule.at("/annotations/summary").asText()).isNotEmpty();
-              assertThat(rule.at("/annotations/action").asText()).isNotEmpty();
-            });
-    assertThat(yaml.readTree(texts.get("alerts.yaml")).findValuesAsText("runbook"))
+        .allSatisfy(rule -> {
+          assertThat(rule.path("expr").asString(""))
+              .containsPattern("\\{(groundwork_)?cluster=\"lab\"");
+          assertThat(rule.at("/annotations/summary").asString("")).isNotEmpty();
+          assertThat(rule.at("/annotations/action").asString("")).isNotEmpty();
+        });
+    assertThat(yaml.readTree(texts.get("alerts.yaml")).findValuesAsString("runbook"))
         .contains(
             "docs/runbooks/runbook-broker.md",
             "docs/runbooks/runbook-disk.md",
@@ -164,10 +163,10 @@ class MetricsComponentTest {
         .allSatisfy(page -> assertThat(Path.of("..", page.replaceAll("#.*", ""))).exists());
     JsonNode dashboard = yaml.readTree(texts.get("dashboard.json"));
     assertThat(dashboard.path("panels")).hasSizeGreaterThan(5);
-    assertThat(dashboard.at("/panels/0/datasource/uid").asText()).isEqualTo("${source}");
+    assertThat(dashboard.at("/panels/0/datasource/uid").asString("")).isEqualTo("${source}");
     assertThat(dashboard.path("panels"))
-        .filteredOn(panel -> panel.path("title").asText().equals("Heap"))
-        .extracting(panel -> panel.at("/targets/0/legendFormat").asText())
+        .filteredOn(panel -> panel.path("title").asString("").equals("Heap"))
+        .extracting(panel -> panel.at("/targets/0/legendFormat").asString(""))
         .containsExactly("{{host}} {{job}}");
   }
 }

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -8,6 +7,7 @@ import io.groundwork.inventory.bind.DidYouMean;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Validates the fields of the kubelet and kube-proxy, which ignore those that they do not know. */
 final class ConfigurationFields {
@@ -27,27 +27,26 @@ final class ConfigurationFields {
     if (value.isObject() && known.isObject()) {
       return value
           .propertyStream()
-          .flatMap(
-              field ->
-                  known.has(field.getKey())
-                      ? value(
-                          path + "." + field.getKey(), field.getValue(), known.path(field.getKey()))
-                      : Stream.of(unknown(path, field.getKey(), known)));
+          .flatMap(field ->
+              known.has(field.getKey())
+                  ? value(path + "." + field.getKey(), field.getValue(), known.path(field.getKey()))
+                  : Stream.of(unknown(path, field.getKey(), known)));
     }
-    List<String> choices = known.valueStream().map(JsonNode::asText).toList();
+    List<String> choices = known.valueStream().map(each -> each.asString("")).toList();
     if (value.isNull()) {
       return Stream.empty();
     } else if (known.isObject()) {
       return Stream.of(new Violation(path + " is not a map", "write {NAME: VALUE}"));
     } else if (known.isArray()
-        && !choices.contains(value.asText())
+        && !choices.contains(value.asString(""))
         && !value.toString().equals("\"\"")) {
       return Stream.of(
-          new Violation(path + " cannot be " + value, DidYouMean.hint(value.asText(), choices)));
-    } else if (known.asText().equals("boolean") && !value.isBoolean()) {
+          new Violation(
+              path + " cannot be " + value, DidYouMean.hint(value.asString(""), choices)));
+    } else if (known.asString("").equals("boolean") && !value.isBoolean()) {
       return Stream.of(
           new Violation(path + " cannot be " + value, "expected true or false, without quotes"));
-    } else if (known.asText().equals("integer") && !value.asText().matches("-?\\d+")) {
+    } else if (known.asString("").equals("integer") && !value.asString("").matches("-?\\d+")) {
       return Stream.of(new Violation(path + " cannot be " + value, "expected a whole number"));
     }
     return Stream.empty();

@@ -91,7 +91,7 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
     List<String> off = Stream.of(SIGNALS.split(" ")).filter(each -> !given.has(each)).toList();
     return given.isEmpty()
             || off.isEmpty()
-            || fields.path("mergeDefaultEvictionSettings").asBoolean()
+            || fields.path("mergeDefaultEvictionSettings").asBoolean(false)
         ? null
         : Violation.warning(
             "evictionHard switches off the thresholds that it omits: " + String.join(", ", off),

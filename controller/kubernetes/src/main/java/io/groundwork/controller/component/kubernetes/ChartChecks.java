@@ -1,7 +1,5 @@
 package io.groundwork.controller.component.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.HelmChart;
 import io.groundwork.agent.resource.kubernetes.ChartRevision;
@@ -27,6 +25,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reviews the charts of {@code cluster.manifests} against the hosts and the cluster's releases. */
 public record ChartChecks(PlanContext planContext) {
@@ -43,13 +44,12 @@ public record ChartChecks(PlanContext planContext) {
           .map(host -> KubeNode.of(planContext, host))
           .filter(node -> node.settings().archive(ProgramArchive.Name.HELM).isEmpty())
           .filter(node -> Helm.PROGRAMS.stream().noneMatch(node::has))
-          .ifPresent(
-              node ->
-                  new HostCheck(findings, node.name(), WorkloadChecklist.HELM_AVAILABLE)
-                      .error(
-                          "helm is not installed",
-                          "it installs the charts of manifests",
-                          "Add {name: helm, archive: FILE or URL, sha256: DIGEST} to kubeadm.archives; see docs/guides/kubernetes-charts.md."));
+          .ifPresent(node ->
+              new HostCheck(findings, node.name(), WorkloadChecklist.HELM_AVAILABLE)
+                  .error(
+                      "helm is not installed",
+                      "it installs the charts of manifests",
+                      "Add {name: helm, archive: FILE or URL, sha256: DIGEST} to kubeadm.archives; see docs/guides/kubernetes-charts.md."));
     }
     Map<String, List<String>> removed = new TreeMap<>();
     for (Host host : planContext.hostsWith(KubeNode.NAME)) {
@@ -86,14 +86,13 @@ public record ChartChecks(PlanContext planContext) {
 
   /** Returns the check that names the changed values, and asks before a release is taken over. */
   public LiveCheck<?> changes() {
-    return LiveCheck.CHANGES.check(
-        (changes, findings) -> {
-          for (var resource : changes.drifted().keySet()) {
-            if (resource instanceof HelmChart release) {
-              check(release, changes.queries(), findings);
-            }
-          }
-        });
+    return LiveCheck.CHANGES.check((changes, findings) -> {
+      for (var resource : changes.drifted().keySet()) {
+        if (resource instanceof HelmChart release) {
+          check(release, changes.queries(), findings);
+        }
+      }
+    });
   }
 
   private void check(HelmChart release, NodeQueries queries, Findings findings) {
@@ -150,8 +149,8 @@ public record ChartChecks(PlanContext planContext) {
         new UserChart(planContext, release.name()).values().differences(stored.path("config"));
     return "it has the chart %s-%s; %s"
         .formatted(
-            stored.at("/chart/metadata/name").asText(),
-            stored.at("/chart/metadata/version").asText(),
+            stored.at("/chart/metadata/name").asString(""),
+            stored.at("/chart/metadata/version").asString(""),
             paths.isEmpty()
                 ? "no value differs"
                 : "values that differ: " + String.join(", ", paths));
@@ -171,7 +170,9 @@ public record ChartChecks(PlanContext planContext) {
     Base64.Decoder base64 = Base64.getDecoder();
     byte[] packed = base64.decode(base64.decode(queries.ask(host, query).orThrow().text().strip()));
     try (InputStream json = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-      return new ObjectMapper().readTree(json);
+      return JsonMapper.builderWithJackson2Defaults().build().readTree(json.readAllBytes());
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 }

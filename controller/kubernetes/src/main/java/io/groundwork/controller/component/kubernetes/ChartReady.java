@@ -107,9 +107,9 @@ record ChartReady(HelmChart release, ManifestReady objects, boolean awaitsWorklo
     Verdict jobs = objects.evaluate(rows, queries, "read its log with kubectl", "");
     for (ObjectRow hook : jobs instanceof Verdict.Pass ? hooks : List.<ObjectRow>of()) {
       var status = hook.json(ObjectRow.STATUS);
-      if (status.path("phase").asText().matches("Pending|Running")) {
-        List<String> words = new ArrayList<>(List.of(status.path("phase").asText()));
-        words.addAll(status.findValuesAsText("message"));
+      if (status.path("phase").asString("").matches("Pending|Running")) {
+        List<String> words = new ArrayList<>(List.of(status.path("phase").asString("")));
+        status.findValues("message").forEach(message -> words.add(message.asString("")));
         return new Verdict.NotYet(
             new Workload(hook).title()
                 + " is "

@@ -2,9 +2,6 @@ package io.groundwork.controller.component.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.InventorySecrets;
@@ -28,6 +25,11 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The values of a chart, from the inventory and from files.
@@ -36,7 +38,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param leaves the merged values by their paths, such as {@code ports[0].name}
  */
 public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   /** Matches the keys that only say where a secret is, such as existingSecret. */
   private static final String REFERENCE = "(?i)existing.*|.*(name|ref|path|file)";
@@ -84,6 +86,8 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
               ? " in line " + (marked.getProblemMark().getLine() + 1)
               : "";
       throw new IllegalArgumentException(file + " is not valid YAML" + line, e);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getOriginalMessage(), e);
     }
   }
 
@@ -115,34 +119,32 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
     Map<String, JsonNode> seen = leaves(installed);
     SortedMap<String, String> found = new TreeMap<>();
     seen.keySet().forEach(path -> found.put(path, path + " (removed)"));
-    leaves.forEach(
-        (path, value) -> {
-          JsonNode former = seen.get(path);
-          if (former == null || !isSame(former, value)) {
-            found.put(path, former == null ? path + " (new)" : path);
-          } else {
-            found.remove(path);
-          }
-        });
+    leaves.forEach((path, value) -> {
+      JsonNode former = seen.get(path);
+      if (former == null || !isSame(former, value)) {
+        found.put(path, former == null ? path + " (new)" : path);
+      } else {
+        found.remove(path);
+      }
+    });
     return List.copyOf(found.values());
   }
 
   /** helm stores 1.0 as 1. */
   private static boolean isSame(JsonNode one, JsonNode other) {
     return (one.isNumber() && other.isNumber())
-        ? one.asDouble() == other.asDouble()
+        ? one.numberValue().doubleValue() == other.numberValue().doubleValue()
         : one.equals(other);
   }
 
   /** Returns what errors must not quote, also in base64, as a chart puts it into a Secret. */
   public List<String> secrets(Inventory inventory) {
     return leaves.entrySet().stream()
-        .filter(leaf -> leaf.getValue().isTextual() || leaf.getValue().isNumber())
-        .flatMap(
-            leaf ->
-                isSecret(leaf.getKey())
-                    ? Stream.of(leaf.getValue().asText())
-                    : InventorySecrets.in(leaf.getValue().asText(), inventory).stream())
+        .filter(leaf -> leaf.getValue().isString() || leaf.getValue().isNumber())
+        .flatMap(leaf ->
+            isSecret(leaf.getKey())
+                ? Stream.of(leaf.getValue().asString(""))
+                : InventorySecrets.in(leaf.getValue().asString(""), inventory).stream())
         .filter(secret -> secret.length() >= Masker.SHORTEST)
         .flatMap(each -> Stream.of(each, Base64.getEncoder().encodeToString(each.getBytes(UTF_8))))
         .flatMap(each -> InventorySecrets.encodings(each).stream())
@@ -153,8 +155,8 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
   public String withoutSecrets(Inventory inventory) {
     var rest = new TreeMap<>(leaves);
     rest.keySet().removeIf(this::isSecret);
-    rest.values().removeIf(value -> ProblemList.hasPlaceholder(value.asText()));
-    rest.values().removeIf(value -> !InventorySecrets.in(value.asText(), inventory).isEmpty());
+    rest.values().removeIf(value -> ProblemList.hasPlaceholder(value.asString("")));
+    rest.values().removeIf(value -> !InventorySecrets.in(value.asString(""), inventory).isEmpty());
     return rest.toString();
   }
 
@@ -162,7 +164,7 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
     // As in a list of environment variables, {name: DB_PASSWORD, value: …}.
     JsonNode label =
         path.endsWith("].value") ? leaves.get(path.replaceFirst("value$", "name")) : null;
-    String key = label == null ? path.replaceFirst(".*\\.", "") : label.asText();
+    String key = label == null ? path.replaceFirst(".*\\.", "") : label.asString("");
     return path.matches(".*\\bstringData\\..*")
         || (SecretWords.isNameToMask(key) && !key.matches(REFERENCE));
   }

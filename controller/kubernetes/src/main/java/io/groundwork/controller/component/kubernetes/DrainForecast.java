@@ -8,7 +8,6 @@ import static io.groundwork.controller.component.kubernetes.Selectors.LABELS;
 import static io.groundwork.controller.component.kubernetes.VolumeClaim.NODE;
 import static io.groundwork.controller.component.kubernetes.VolumeClaim.PHASE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Warns of drains that could not finish, and of pods that no other node can take. It refuses
@@ -56,10 +56,9 @@ public record DrainForecast(
     try {
       var forecast = read(on, queries);
       for (List<KubeNode> round : due.all()) {
-        round.forEach(
-            node ->
-                forecast.check(
-                    node, new HostCheck(findings, node.name(), KubeadmChecklist.NODE_DRAIN)));
+        round.forEach(node ->
+            forecast.check(
+                node, new HostCheck(findings, node.name(), KubeadmChecklist.NODE_DRAIN)));
         String why = round.size() > 1 ? obstacle(on, NodeRounds.names(round), queries) : null;
         if (why != null) {
           String seen = String.join(" + ", NodeRounds.names(round)) + " will not all go together";
@@ -105,8 +104,8 @@ public record DrainForecast(
   /** A budget does not protect replicas enough: a pod is ready before it has caught up. */
   private static String serviceOf(ObjectRow pod) {
     JsonNode labels = pod.json(LABELS);
-    String ofChart = labels.path("app").asText() + "-" + labels.path("component").asText();
-    String name = labels.path("app.kubernetes.io/name").asText();
+    String ofChart = labels.path("app").asString("") + "-" + labels.path("component").asString("");
+    String name = labels.path("app.kubernetes.io/name").asString("");
     return pod.text(NAMESPACE) + "/" + (ofChart.matches("pulsar-.+") ? ofChart : name);
   }
 
@@ -160,12 +159,16 @@ public record DrainForecast(
   /** Returns the pods whose eviction counts against the budget. */
   private List<ObjectRow> counted(ObjectRow budget, List<ObjectRow> evicted) {
     JsonNode status = budget.json(STATUS);
-    int healthy = status.path("currentHealthy").asInt();
-    int needed = status.path("desiredHealthy").asInt();
+    int healthy = status.path("currentHealthy").asInt(0);
+    int needed = status.path("desiredHealthy").asInt(0);
     boolean evictsUnready =
         allowed(budget) > 0
             || (needed > 0 && healthy >= needed)
-            || budget.json(SPEC).path("unhealthyPodEvictionPolicy").asText().equals("AlwaysAllow");
+            || budget
+                .json(SPEC)
+                .path("unhealthyPodEvictionPolicy")
+                .asString("")
+                .equals("AlwaysAllow");
     return those(evicted, pod -> budgetsOf(pod).equals(List.of(budget))).stream()
         .filter(pod -> !evictsUnready || pod.text(READY).equals("True"))
         .toList();
@@ -178,13 +181,13 @@ public record DrainForecast(
   }
 
   private static int allowed(ObjectRow budget) {
-    return budget.json(STATUS).path("disruptionsAllowed").asInt();
+    return budget.json(STATUS).path("disruptionsAllowed").asInt(0);
   }
 
   private void check(ObjectRow budget, List<ObjectRow> counted, HostCheck check) {
     int allowed = allowed(budget);
-    int healthy = budget.json(STATUS).path("currentHealthy").asInt();
-    int needed = budget.json(STATUS).path("desiredHealthy").asInt();
+    int healthy = budget.json(STATUS).path("currentHealthy").asInt(0);
+    int needed = budget.json(STATUS).path("desiredHealthy").asInt(0);
     if (blocks(budget, counted, this::isPinned)) {
       check.warning(
           "its drain would wait in vain for " + names(counted),
@@ -224,8 +227,9 @@ public record DrainForecast(
             .allMatch(claim -> claim.places().contains(node.text(NAME)))
         && node.json(TAINTS)
             .valueStream()
-            .filter(taint -> !taint.path("effect").asText().equals("PreferNoSchedule"))
-            .filter(t -> !isDrained || !t.path("key").asText().startsWith("node.kubernetes.io/"))
+            .filter(taint -> !taint.path("effect").asString("").equals("PreferNoSchedule"))
+            .filter(
+                t -> !isDrained || !t.path("key").asString("").startsWith("node.kubernetes.io/"))
             .allMatch(t -> pod.json(TOLERATED).valueStream().anyMatch(own -> tolerates(own, t)));
   }
 
@@ -233,7 +237,7 @@ public record DrainForecast(
     Predicate<String> isSame = field -> toleration.path(field).equals(taint.path(field));
     return (!toleration.has("key") || isSame.test("key"))
         && (!toleration.has("effect") || isSame.test("effect"))
-        && (toleration.path("operator").asText().equals("Exists") || isSame.test("value"));
+        && (toleration.path("operator").asString("").equals("Exists") || isSame.test("value"));
   }
 
   private static List<ObjectRow> those(List<ObjectRow> all, Predicate<ObjectRow> condition) {

@@ -1,9 +1,5 @@
 package io.groundwork.controller.component.kubernetes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
@@ -11,6 +7,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Fields of one object of Kubernetes, by JSONPath. Only the last one may have several lines. */
 record ObjectRow(List<String> paths, List<String> cells) {
@@ -24,7 +25,7 @@ record ObjectRow(List<String> paths, List<String> cells) {
 
   private static final String BEGIN = "@object";
   private static final Pattern ROW = Pattern.compile("(?:^|\n)" + BEGIN + "\t");
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   /** Lists objects. An empty namespace or selector stands for all. */
   static QueryResult<List<ObjectRow>> list(
@@ -61,7 +62,7 @@ record ObjectRow(List<String> paths, List<String> cells) {
   JsonNode json(String path) {
     try {
       return JSON.readTree(text(path));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return MissingNode.getInstance();
     }
   }

@@ -61,7 +61,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
     workload
         .failures()
         .filter(condition ->
-            creation.isEmpty() || !condition.path("reason").asText().equals("FailedCreate"))
+            creation.isEmpty() || !condition.path("reason").asString("").equals("FailedCreate"))
         .map(condition -> PodCause.open(PodState.words(condition)).text())
         .distinct()
         .forEach(text::add);
@@ -125,7 +125,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
           .orElse(List.of())
           .stream()
           .filter(set -> set.text(OWNER).equals(workload.row().text(UID)))
-          .sorted(Comparator.comparingLong(set -> -set.json(REVISION).asLong()))
+          .sorted(Comparator.comparingLong(set -> -set.json(REVISION).asLong(0)))
           .forEach(set -> owners.add(set.text(UID)));
     }
     owners.add(workload.row().text(UID));

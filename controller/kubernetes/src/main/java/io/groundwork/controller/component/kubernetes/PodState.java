@@ -9,7 +9,6 @@ import static io.groundwork.controller.component.kubernetes.ObjectRow.STATUS;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.latest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.kubernetes.PodCause.Outlook;
 import io.groundwork.controller.diagnosis.FailureCause;
 import java.time.Instant;
@@ -19,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Derives the cause of a pod from its conditions, containers and events. Every cause is quoted;
@@ -54,11 +54,12 @@ record PodState(
 
   /** Checks whether the pod is ready, or has done its work. */
   boolean isFine() {
-    return phase().equals("Succeeded") || condition("Ready").path("status").asText().equals("True");
+    return phase().equals("Succeeded")
+        || condition("Ready").path("status").asString("").equals("True");
   }
 
   String phase() {
-    return row.json(STATUS).path("phase").asText();
+    return row.json(STATUS).path("phase").asString("");
   }
 
   /** Explains a pod without a node, with those claims of the namespace that it waits for. */
@@ -67,7 +68,7 @@ record PodState(
     String message =
         scheduled
             .path("message")
-            .asText()
+            .asString("")
             .replaceFirst("(?s)\\.?( no new claims.*| preemption: .*|(?<=\\.) not found$)", "");
     StringBuilder text =
         new StringBuilder(" has no node" + (message.isEmpty() ? "" : ": " + message));
@@ -75,7 +76,7 @@ record PodState(
       text.append(
           "; volumes of deleted claims keep their data and are not used again by themselves");
     }
-    boolean isRefused = scheduled.path("reason").asText().equals("Unschedulable");
+    boolean isRefused = scheduled.path("reason").asString("").equals("Unschedulable");
     for (ObjectRow claim : claims) {
       if (List.of(row.text(CLAIMS).split(" ")).contains(claim.text(NAME))
           && !claim.text(PHASE).equals("Bound")) {
@@ -85,16 +86,12 @@ record PodState(
         eventsOf(claim)
             .filter(ObjectEvent::isWarning)
             .findFirst()
-            .or(
-                () ->
-                    eventsOf(claim)
-                        .filter(event -> !event.reason().startsWith("WaitFor"))
-                        .findFirst())
-            .ifPresent(
-                event ->
-                    text.append(
-                        "; PersistentVolumeClaim %s/%s: %s"
-                            .formatted(claim.text(NAMESPACE), claim.text(NAME), event.text())));
+            .or(() ->
+                eventsOf(claim).filter(event -> !event.reason().startsWith("WaitFor")).findFirst())
+            .ifPresent(event ->
+                text.append(
+                    "; PersistentVolumeClaim %s/%s: %s"
+                        .formatted(claim.text(NAMESPACE), claim.text(NAME), event.text())));
       }
     }
     return new PodCause(text.toString(), isRefused ? Outlook.LACKING : Outlook.OPEN, PodCause.NOW);
@@ -108,7 +105,7 @@ record PodState(
     }
     return Stream.of("initContainerStatuses", "containerStatuses")
         .flatMap(list -> status.path(list).valueStream())
-        .filter(container -> !container.path("ready").asBoolean())
+        .filter(container -> !container.path("ready").asBoolean(false))
         .flatMap(container -> container(container).stream())
         .findFirst()
         .orElseGet(this::starting);
@@ -116,9 +113,9 @@ record PodState(
 
   private Optional<PodCause> container(JsonNode container) {
     JsonNode waiting = container.at("/state/waiting");
-    String reason = waiting.path("reason").asText();
+    String reason = waiting.path("reason").asString("");
     if (reason.matches("ErrImagePull|ImagePullBackOff")) {
-      return Optional.of(pull(waiting.path("message").asText()));
+      return Optional.of(pull(waiting.path("message").asString("")));
     }
     boolean hasEnded = container.at("/state/terminated").isObject();
     JsonNode end = container.at(hasEnded ? "/state/terminated" : "/lastState/terminated");
@@ -163,13 +160,13 @@ record PodState(
   }
 
   private PodCause crash(JsonNode container, JsonNode end) {
-    String name = container.path("name").asText();
-    String reason = end.path("reason").asText();
-    int restarts = container.path("restartCount").asInt();
+    String name = container.path("name").asString("");
+    String reason = end.path("reason").asString("");
+    int restarts = container.path("restartCount").asInt(0);
     boolean isRunning = container.at("/state/running").isObject();
     String log =
         end.has("message")
-            ? end.path("message").asText()
+            ? end.path("message").asString("")
             : logs.apply("container=" + name + "&previous=" + isRunning);
     String text =
         ": container \"%s\" %s (%s, exit code %d)%s%s"
@@ -179,7 +176,7 @@ record PodState(
                     ? "runs again after a failure"
                     : restarts == 0 ? "has ended" : "keeps failing",
                 reason,
-                end.path("exitCode").asInt(),
+                end.path("exitCode").asInt(0),
                 reason.equals("OOMKilled")
                     ? ": it needs more memory than its limit"
                     : lastError(log),
@@ -195,7 +192,7 @@ record PodState(
     boolean isLoop =
         outlook == Outlook.REFUSED ? !isRunning : container.at("/state/waiting").isObject();
     return new PodCause(
-        text, outlook, isLoop ? latest(end.path("finishedAt").asText()) : Instant.EPOCH);
+        text, outlook, isLoop ? latest(end.path("finishedAt").asString("")) : Instant.EPOCH);
   }
 
   /** Returns a known cause, the first error, or else the last line. */
@@ -220,20 +217,20 @@ record PodState(
     return PodCause.open(
         Stream.of(condition("Initialized"), condition("Ready"))
             .filter(condition -> condition.has("message"))
-            .map(condition -> " starts: " + condition.path("message").asText())
+            .map(condition -> " starts: " + condition.path("message").asString(""))
             .findFirst()
             .orElse(" starts"));
   }
 
   static String words(JsonNode state) {
-    return state.path("reason").asText()
-        + (state.has("message") ? ": " + state.path("message").asText() : "");
+    return state.path("reason").asString("")
+        + (state.has("message") ? ": " + state.path("message").asString("") : "");
   }
 
   private JsonNode condition(String type) {
     JsonNode all = row.json(STATUS).path("conditions");
     return all.valueStream()
-        .filter(each -> each.path("type").asText().equals(type))
+        .filter(each -> each.path("type").asString("").equals(type))
         .findFirst()
         .orElse(all.path(type));
   }

@@ -1,8 +1,9 @@
 package io.groundwork.controller.component.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Evaluates Kubernetes' selectors. A part that a selector lacks restricts nothing. */
 final class Selectors {
@@ -17,11 +18,10 @@ final class Selectors {
     return terms.isEmpty()
         || terms
             .valueStream()
-            .anyMatch(
-                term ->
-                    !term.isEmpty()
-                        && selects(term, node.json(LABELS))
-                        && term.path("matchFields").valueStream().allMatch(e -> meets(e, fields)));
+            .anyMatch(term ->
+                !term.isEmpty()
+                    && selects(term, node.json(LABELS))
+                    && term.path("matchFields").valueStream().allMatch(e -> meets(e, fields)));
   }
 
   static boolean selects(JsonNode selector, JsonNode labels) {
@@ -34,15 +34,20 @@ final class Selectors {
   }
 
   private static boolean meets(JsonNode expression, JsonNode labels) {
-    JsonNode label = labels.path(expression.path("key").asText());
+    JsonNode label = labels.path(expression.path("key").asString(""));
     List<JsonNode> values = expression.path("values").valueStream().toList();
-    return switch (expression.path("operator").asText()) {
+    return switch (expression.path("operator").asString("")) {
       case "In" -> values.contains(label);
       case "NotIn" -> !values.contains(label);
       case "DoesNotExist" -> label.isMissingNode();
-      case "Gt" -> label.asLong(Long.MIN_VALUE) > values.get(0).asLong();
-      case "Lt" -> label.asLong(Long.MAX_VALUE) < values.get(0).asLong();
+      case "Gt" -> number(label, Long.MIN_VALUE) > number(values.get(0), 0);
+      case "Lt" -> number(label, Long.MAX_VALUE) < number(values.get(0), 0);
       default -> !label.isMissingNode();
     };
+  }
+
+  /** Returns the whole part of a number that is written as a text. */
+  private static long number(JsonNode text, long otherwise) {
+    return NumberInput.parseAsLong(text.asString(""), otherwise);
   }
 }

@@ -3,7 +3,6 @@ package io.groundwork.controller.component.kubernetes;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.inventory.Host;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A claim whose volume is an NFS export, or lies on nodes. A released volume that keeps its data
@@ -64,12 +64,11 @@ public record VolumeClaim(
     var pods =
         nodes.flatMap(all -> list.apply("pods", List.of(NAMESPACE, NAME, PHASE, NODE, CLAIMS)));
     return pods.flatMap(all -> list.apply("persistentvolumes", VOLUMES))
-        .map(
-            volumes ->
-                volumes.stream()
-                    .filter(VolumeClaim::counts)
-                    .map(volume -> of(volume, nodes.answer(), pods.answer()))
-                    .toList());
+        .map(volumes ->
+            volumes.stream()
+                .filter(VolumeClaim::counts)
+                .map(volume -> of(volume, nodes.answer(), pods.answer()))
+                .toList());
   }
 
   private static boolean counts(ObjectRow volume) {
@@ -90,14 +89,16 @@ public record VolumeClaim(
             .filter(pod -> List.of(pod.text(CLAIMS).split(" ")).contains(volume.text(CLAIM)))
             .toList();
     JsonNode nfs = volume.json(NFS);
-    String path = nfs.path("path").asText(volume.text(LOCAL) + volume.text(HOST_PATH));
+    String path = nfs.path("path").asString(volume.text(LOCAL) + volume.text(HOST_PATH));
     return new VolumeClaim(
         volume.text(OWNER),
         volume.text(CLAIM),
         volume.text(NAME),
         isReleased,
         nfs.isObject() ? Kind.NFS : Kind.LOCAL,
-        nfs.isObject() ? List.of(nfs.path("server").asText()) : nodesOf(volume.json(TERMS), nodes),
+        nfs.isObject()
+            ? List.of(nfs.path("server").asString(""))
+            : nodesOf(volume.json(TERMS), nodes),
         path.isEmpty() ? null : path,
         users.stream().map(pod -> pod.text(NAMESPACE) + "/" + pod.text(NAME)).toList(),
         users.stream().map(pod -> pod.text(NODE)).toList());
@@ -111,7 +112,7 @@ public record VolumeClaim(
             .map(n -> n.text(NAME))
             .toList();
     return listed.isEmpty()
-        ? terms.findValues("values").stream().map(values -> values.path(0).asText()).toList()
+        ? terms.findValues("values").stream().map(values -> values.path(0).asString("")).toList()
         : listed;
   }
 

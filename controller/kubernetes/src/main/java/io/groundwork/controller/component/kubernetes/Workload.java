@@ -5,10 +5,10 @@ import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.STATUS;
 import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The state of a Deployment, StatefulSet, DaemonSet or Job. */
 record Workload(ObjectRow row) {
@@ -48,12 +48,12 @@ record Workload(ObjectRow row) {
   String selector() {
     return row.json(SELECTOR)
         .propertyStream()
-        .map(label -> label.getKey() + "=" + label.getValue().asText())
+        .map(label -> label.getKey() + "=" + label.getValue().asString(""))
         .collect(Collectors.joining(","));
   }
 
   int wanted() {
-    return row.json(REPLICAS).asInt() + count("desiredNumberScheduled");
+    return row.json(REPLICAS).asInt(0) + count("desiredNumberScheduled");
   }
 
   int ready() {
@@ -66,7 +66,7 @@ record Workload(ObjectRow row) {
 
   /** Checks whether its controller has seen the latest change. Jobs do not say so. */
   boolean isObserved() {
-    return is("Job") || row.json(GENERATION).asInt() == count("observedGeneration");
+    return is("Job") || row.json(GENERATION).asInt(0) == count("observedGeneration");
   }
 
   /** A Deployment keeps an old pod until the new one is ready. */
@@ -77,16 +77,16 @@ record Workload(ObjectRow row) {
   boolean isRollingOut() {
     JsonNode strategy = row.json(STRATEGY);
     int due =
-        strategy.path("type").asText().equals("OnDelete")
+        strategy.path("type").asString("").equals("OnDelete")
             ? 0
-            : wanted() - strategy.at("/rollingUpdate/partition").asInt();
+            : wanted() - strategy.at("/rollingUpdate/partition").asInt(0);
     return !isObserved() || hasSurplus() || updated() < due;
   }
 
   /** Checks by its labels whether a pod of a StatefulSet or DaemonSet has the current template. */
   boolean hasTemplateOf(JsonNode labels) {
     return is("DaemonSet")
-        ? labels.path("pod-template-generation").asText().equals(row.text(TEMPLATE))
+        ? labels.path("pod-template-generation").asString("").equals(row.text(TEMPLATE))
         : labels.path("controller-revision-hash").equals(row.json(STATUS).path("updateRevision"));
   }
 
@@ -96,14 +96,15 @@ record Workload(ObjectRow row) {
   }
 
   boolean hasCondition(String type) {
-    return conditions().anyMatch(each -> each.path("type").asText().equals(type) && isTrue(each));
+    return conditions()
+        .anyMatch(each -> each.path("type").asString("").equals(type) && isTrue(each));
   }
 
   /** Returns the conditions that report a failure. Available would only repeat the numbers. */
   Stream<JsonNode> failures() {
     return conditions()
-        .filter(each -> !each.path("type").asText().matches("Available|Suspended"))
-        .filter(each -> each.path("type").asText().contains("Fail") == isTrue(each));
+        .filter(each -> !each.path("type").asString("").matches("Available|Suspended"))
+        .filter(each -> each.path("type").asString("").contains("Fail") == isTrue(each));
   }
 
   private Stream<JsonNode> conditions() {
@@ -111,10 +112,10 @@ record Workload(ObjectRow row) {
   }
 
   private static boolean isTrue(JsonNode condition) {
-    return condition.path("status").asText().equals("True");
+    return condition.path("status").asString("").equals("True");
   }
 
   private int count(String field) {
-    return row.json(STATUS).path(field).asInt();
+    return row.json(STATUS).path(field).asInt(0);
   }
 }

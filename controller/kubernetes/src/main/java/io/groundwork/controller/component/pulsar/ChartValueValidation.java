@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.pulsar;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Validates {@code pulsar.values}. helm itself accepts any value, and ignores unknown ones. */
 final class ChartValueValidation {
@@ -87,12 +87,12 @@ final class ChartValueValidation {
   }
 
   private @Nullable Violation property(String path, String name, JsonNode value) {
-    if (value.isContainerNode()) {
+    if (value.isContainer()) {
       return new Violation(path + ": expected a single value", "write a list as one text: a,b");
     }
     return ReservedValue.ofVariable(name)
         .map(reserved -> reserved.refusal(path))
-        .orElseGet(() -> WorkloadRules.secret(name, value.asText(), inventory));
+        .orElseGet(() -> WorkloadRules.secret(name, value.asString(""), inventory));
   }
 
   /** Returns the refusal of the first item of a list whose field has a reserved value. */
@@ -101,7 +101,8 @@ final class ChartValueValidation {
       JsonNode list,
       String field,
       Function<String, Optional<ReservedValue>> reserved) {
-    return list.findValuesAsText(field).stream()
+    return list.findValues(field).stream()
+        .map(value -> value.asString(""))
         .flatMap(
             text -> reserved.apply(text).map(each -> each.refusal(text + " in " + path)).stream())
         .findFirst()
@@ -120,7 +121,7 @@ final class ChartValueValidation {
     for (String part : PulsarValues.PARTS) {
       JsonNode count = values.path(part).path(COUNT);
       if (!count.isMissingNode() && !part.equals("autorecovery")) {
-        report(count(part, count.asInt(0), nodes), List.of(part, COUNT));
+        report(count(part, YamlValues.wholeNumber(count, 0), nodes), List.of(part, COUNT));
       }
     }
   }
@@ -144,10 +145,11 @@ final class ChartValueValidation {
 
   /** Brokers do not start before there are as many bookies as a message is spread over. */
   private void copies(JsonNode values, PulsarValues defaults) {
-    int bookies = values.path("bookkeeper").path(COUNT).asInt(defaults.replicas());
+    int bookies =
+        YamlValues.wholeNumber(values.path("bookkeeper").path(COUNT), defaults.replicas());
     String key = "managedLedgerDefaultEnsembleSize";
     JsonNode set = values.path("broker").path(YamlValues.CONFIG_DATA).path(key);
-    int ensemble = set.asInt(defaults.copies());
+    int ensemble = YamlValues.wholeNumber(set, defaults.copies());
     if (bookies > 0 && ensemble > bookies) {
       report(
           new Violation(

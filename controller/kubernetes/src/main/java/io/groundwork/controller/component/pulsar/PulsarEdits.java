@@ -5,6 +5,7 @@ import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.Quantity;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Refuses edits of the inventory that the installed Pulsar cannot follow without losing data. */
 record PulsarEdits(PulsarValues values) {
@@ -62,7 +63,8 @@ record PulsarEdits(PulsarValues values) {
   }
 
   private void clusterName(String present, Findings findings) {
-    String wanted = values.merged().path("clusterName").asText(PulsarValues.RELEASE);
+    JsonNode name = values.merged().path("clusterName");
+    String wanted = name.isContainer() ? "" : name.asString(PulsarValues.RELEASE);
     if (!present.equals(wanted)) {
       findings.add(
           ClusterObjects.refusal(

@@ -1,7 +1,5 @@
 package io.groundwork.controller.component.pulsar;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
@@ -10,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The values for Pulsar's chart: their template model.
@@ -140,11 +140,11 @@ public record PulsarValues(
 
   /** Checks whether the inventory's values switch TLS on. */
   boolean hasTls() {
-    return YamlValues.of(settings.values()).at("/tls/enabled").asBoolean();
+    return YamlValues.of(settings.values()).at("/tls/enabled").asBoolean(false);
   }
 
   /** Returns the number of pods of a part of the chart, such as {@code bookkeeper}. */
   int pods(String part) {
-    return merged().path(part).path("replicaCount").asInt(1);
+    return YamlValues.wholeNumber(merged().path(part).path("replicaCount"), 1);
   }
 }

@@ -1,11 +1,11 @@
 package io.groundwork.controller.component.pulsar;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.controller.component.kubernetes.ConfigFile;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps a pod of Pulsar's ZooKeeper from voting with an emptied volume. Its script is in a
@@ -44,7 +44,8 @@ final class ZooKeeperGuard {
     if (!own.has(COMMAND) || !(values.get("zookeeper") instanceof ObjectNode given)) {
       return;
     }
-    given.put(COMMAND, (own.path(COMMAND).asText() + " " + given.path(COMMAND).asText("")).strip());
+    given.put(
+        COMMAND, (own.path(COMMAND).asString("") + " " + given.path(COMMAND).asString("")).strip());
     for (String key : List.of("extraVolumes", "extraVolumeMounts")) {
       ArrayNode all = given.arrayNode();
       own.path(key).forEach(all::add);

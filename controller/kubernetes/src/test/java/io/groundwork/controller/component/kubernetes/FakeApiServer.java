@@ -1,7 +1,5 @@
 package io.groundwork.controller.component.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
@@ -15,6 +13,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Answers lists as kubectl prints them, from objects in YAML. An object's uid is its name. */
 public final class FakeApiServer implements NodeQueries {
@@ -29,7 +29,7 @@ public final class FakeApiServer implements NodeQueries {
   public FakeApiServer put(String kind, String name, String fields) {
     ObjectNode object =
         objects.stream()
-            .filter(each -> each.at("/metadata/name").asText().equals(name))
+            .filter(each -> each.at("/metadata/name").asString("").equals(name))
             .findFirst()
             .orElseGet(() -> add(kind, name));
     YamlValues.merge(object, YamlValues.parse("{" + fields + "}"));
@@ -83,12 +83,9 @@ public final class FakeApiServer implements NodeQueries {
   private Answer table(String kinds, List<String> columns) {
     return new Answer.Text(
         objects.stream()
-            .filter(each -> each.path("kind").asText().toLowerCase(Locale.ROOT).matches(kinds))
-            .map(
-                each ->
-                    columns.stream()
-                        .map(path -> cell(each, path))
-                        .collect(Collectors.joining("\t")))
+            .filter(each -> each.path("kind").asString("").toLowerCase(Locale.ROOT).matches(kinds))
+            .map(each ->
+                columns.stream().map(path -> cell(each, path)).collect(Collectors.joining("\t")))
             .collect(Collectors.joining("\n")));
   }
 
@@ -101,7 +98,7 @@ public final class FakeApiServer implements NodeQueries {
       found = found.flatMap(node -> follow(node, step));
     }
     return found
-        .map(node -> node.isValueNode() ? node.asText() : node.toString())
+        .map(node -> node.isValueNode() ? node.asString("") : node.toString())
         .collect(Collectors.joining(" "));
   }
 
@@ -113,7 +110,7 @@ public final class FakeApiServer implements NodeQueries {
           : Stream.ofNullable(node.get(name));
     }
     return step.group(4) != null
-        ? node.valueStream().filter(each -> each.path("type").asText().equals(step.group(4)))
+        ? node.valueStream().filter(each -> each.path("type").asString("").equals(step.group(4)))
         : node.valueStream().limit(step.group(3).equals("0") ? 1 : Long.MAX_VALUE);
   }
 }

@@ -80,14 +80,25 @@ class UserChartTest {
           lb: {chart: /dist/a.tgz, values: absent.yaml}  | absent.yaml is missing
           lb: {chart: /dist/a.tgz, values: FOLDER/list.yaml} | not a map of values
           lb: {chart: /dist/a.tgz, values: [FOLDER/bad.yaml]} | not valid YAML in line 2
+          lb: {chart: /dist/a.tgz, values: FOLDER/null.yaml} | Null key
           """)
   void badEntriesAreNamedWithoutTheirValues(String entry, String problem) throws IOException {
     Files.writeString(folder.resolve("list.yaml"), "- hunter22\n");
+    Files.writeString(folder.resolve("null.yaml"), "~: hunter22\n");
     Files.writeString(folder.resolve("bad.yaml"), "a: 1\npassword: hunter22: x\n");
     cluster.set(MANIFESTS, "{" + entry.replace("FOLDER", folder.toString()) + "}");
     assertThat(String.join("\n", cluster.validate("kubeadm").messagesWithHint()))
         .contains(problem)
         .doesNotContain("hunter22");
+  }
+
+  @Test
+  void aDateInAFileOfValuesCountsAsItsMilliseconds() throws IOException {
+    cluster.set(LB + "/values", "{a: 1577836800000}");
+    String digest = release().values().digest();
+    Path file = Files.writeString(folder.resolve("v.yaml"), "a: 2020-01-01\n");
+    cluster.set(LB + "/values", file.toString());
+    assertThat(release().values().digest()).isEqualTo(digest);
   }
 
   @Test
@@ -217,11 +228,10 @@ class UserChartTest {
             .filter(ChartReady.class::isInstance)
             .findFirst()
             .orElseThrow();
-    return gate.check(
-        (host, query) ->
-            query instanceof KubernetesQuery.HelmEnded
-                ? helm
-                : new Answer.Text(
-                    query.equals(ChartRevision.query("lb")) ? OURS.formatted(status) : hooks));
+    return gate.check((host, query) ->
+        query instanceof KubernetesQuery.HelmEnded
+            ? helm
+            : new Answer.Text(
+                query.equals(ChartRevision.query("lb")) ? OURS.formatted(status) : hooks));
   }
 }

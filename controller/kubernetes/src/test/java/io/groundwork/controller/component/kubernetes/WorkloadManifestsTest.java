@@ -3,9 +3,6 @@ package io.groundwork.controller.component.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import java.io.IOException;
@@ -18,13 +15,15 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares the manifests of the example inventories with the files in
  * src/test/resources/golden/manifests. With -Dgolden.write=true it rewrites the files.
  */
 class WorkloadManifestsTest {
-  private static final YAMLMapper YAML = new YAMLMapper();
 
   /** Returns the manifests of all components, sorted by their component's name. */
   static List<ManifestFile> manifests(PlanContextBuilder cluster) {
@@ -38,10 +37,7 @@ class WorkloadManifestsTest {
   }
 
   static List<JsonNode> objects(String manifest) throws IOException {
-    try (MappingIterator<JsonNode> documents =
-        YAML.readerFor(JsonNode.class).readValues(manifest)) {
-      return documents.readAll();
-    }
+    return JsonMapper.shared().valueToTree(new Yaml().loadAll(manifest)).valueStream().toList();
   }
 
   @ParameterizedTest
@@ -79,20 +75,21 @@ class WorkloadManifestsTest {
     List<String> names = new ArrayList<>();
     for (ManifestFile manifest : manifests(cluster)) {
       for (JsonNode object : objects(manifest.text())) {
-        String kind = object.path("kind").asText();
+        String kind = object.path("kind").asString("");
         JsonNode metadata = object.path("metadata");
-        assertThat(metadata.path("name").asText()).matches("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
+        assertThat(metadata.path("name").asString(""))
+            .matches("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
         if (!kind.equals("Namespace")) {
           names.add(kind + " " + metadata.path("namespace") + " " + metadata.path("name"));
         }
         if (kind.equals("PodDisruptionBudget")) {
-          assertThat(object.path("apiVersion").asText()).isEqualTo(policy);
+          assertThat(object.path("apiVersion").asString("")).isEqualTo(policy);
         }
         if (kind.equals("Service")) {
           // Server-side apply needs the protocol: it is part of the port's identity.
           assertThat(object.at("/spec/ports"))
               .isNotEmpty()
-              .allMatch(port -> port.path("protocol").asText().equals("TCP"));
+              .allMatch(port -> port.path("protocol").asString("").equals("TCP"));
         }
         if (kind.equals("StatefulSet")) {
           assertThat(object.path("spec").has("minReadySeconds")).isEqualTo(isAtLeast123(version));

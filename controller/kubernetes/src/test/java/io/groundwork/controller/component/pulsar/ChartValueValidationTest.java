@@ -70,6 +70,7 @@ class ChartValueValidationTest {
         "broker: {replicaCount: 5, configData: {PULSAR_MEM: -Xmx2g, defaultRetentionSizeInMB: 10}}",
         "broker: {extraVolumeMounts: [{name: plugins, mountPath: /pulsar/database}]}",
         "proxy: {service: {type: NodePort, annotations: {example.net/a: b}}}",
+        "broker: {replicaCount: 3.0, extraEnvs: [{name: {a: b}}]}",
         "images: {imagePullSecrets: [registry]}",
         "components: {autorecovery: false, functions: true}",
         "zookeeper: {replicaCount: 1}, labels: {example.net/team: a}, clusterName: west"

@@ -2,8 +2,6 @@ package io.groundwork.controller.component.pulsar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
@@ -11,6 +9,7 @@ import io.groundwork.agent.resource.PulsarTokens;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class PulsarComponentTest {
   private final PlanContextBuilder cluster = PlanContextBuilder.example("pulsar.yaml");
@@ -50,23 +50,24 @@ class PulsarComponentTest {
   void theChartNeedsNothingElseInTheCluster() throws IOException {
     JsonNode values = values();
     for (String part : List.of("zookeeper", "bookkeeper", "autorecovery", "broker", "proxy")) {
-      assertThat(values.at("/" + part + "/podMonitor/enabled").asText()).isEqualTo("false");
+      assertThat(values.at("/" + part + "/podMonitor/enabled").asString("")).isEqualTo("false");
     }
     for (String part : List.of("zookeeper", "broker")) {
-      assertThat(values.at("/" + part + "/statefulsetUpgrade/enabled").asText()).isEqualTo("false");
+      assertThat(values.at("/" + part + "/statefulsetUpgrade/enabled").asString(""))
+          .isEqualTo("false");
     }
   }
 
   @Test
   void theConsoleHasTheTokenOfAnAdministrator() throws IOException {
-    assertThat(values().at("/auth/superUsers/manager").asText()).isEqualTo("admin");
+    assertThat(values().at("/auth/superUsers/manager").asString("")).isEqualTo("admin");
     cluster.set("/components/pulsar/manager", "false");
     assertThat(values().at("/auth/superUsers").has("manager")).isFalse();
   }
 
   private JsonNode values() throws IOException {
     List<ManifestFile> files = new PulsarComponent().manifests(cluster.inventory());
-    return new YAMLMapper().readTree(files.get(1).text());
+    return YamlValues.parse(files.get(1).text());
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.groundwork.controller.component.pulsar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the inventory from its text, because the quotes in it decide on the types. */
 class PulsarValuesTest {
@@ -61,8 +61,8 @@ class PulsarValuesTest {
   void theImageIsSplitAsTheChartJoinsIt(String image, String repository, String tag)
       throws IOException {
     JsonNode values = values("image: " + image);
-    assertThat(values.get("defaultPulsarImageRepository").textValue()).isEqualTo(repository);
-    assertThat(values.get("defaultPulsarImageTag").textValue()).isEqualTo(tag);
+    assertThat(values.get("defaultPulsarImageRepository").stringValue(null)).isEqualTo(repository);
+    assertThat(values.get("defaultPulsarImageTag").stringValue(null)).isEqualTo(tag);
   }
 
   @Test
@@ -71,8 +71,8 @@ class PulsarValuesTest {
         values("values: {broker: {tolerations: [{operator: Exists}], configData: {a: b}}}")
             .get("broker");
     assertThat(broker.get("tolerations")).hasToString("[{\"operator\":\"Exists\"}]");
-    assertThat(broker.at("/configData/a").asText()).isEqualTo("b");
-    assertThat(broker.at("/configData/managedLedgerDefaultAckQuorum").asText()).isEqualTo("1");
+    assertThat(broker.at("/configData/a").asString("")).isEqualTo("b");
+    assertThat(broker.at("/configData/managedLedgerDefaultAckQuorum").asString("")).isEqualTo("1");
   }
 
   @ParameterizedTest
@@ -116,10 +116,10 @@ class PulsarValuesTest {
                 "values: {zookeeper: {additionalCommand: 'date;', extraVolumes: [{name: own}], extraVolumeMounts: null}}")
             .get("zookeeper");
 
-    assertThat(member.get("additionalCommand").asText())
+    assertThat(member.get("additionalCommand").asString(""))
         .endsWith("empty-volume.sh || exit 1; date;");
     assertThat(member.get("extraVolumes"))
-        .map(each -> each.get("name").asText())
+        .map(each -> each.get("name").asString(""))
         .containsExactly("groundwork", "own");
     assertThat(member.get("extraVolumeMounts")).hasSize(1);
   }
@@ -127,7 +127,7 @@ class PulsarValuesTest {
   @Test
   void furtherObjectsDoNotReplaceTheMarker() throws IOException {
     JsonNode objects = values("values: {extraDeploy: [{kind: Service}]}").get("extraDeploy");
-    assertThat(objects.findValuesAsText("kind")).containsExactly("ConfigMap", "Service");
+    assertThat(objects.findValuesAsString("kind")).containsExactly("ConfigMap", "Service");
   }
 
   @Test

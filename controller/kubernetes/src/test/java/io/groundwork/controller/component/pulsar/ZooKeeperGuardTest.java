@@ -32,7 +32,7 @@ class ZooKeeperGuardTest {
     String script =
         YamlValues.parse(ZooKeeperGuard.manifest("pulsar").text())
             .at("/data/empty-volume.sh")
-            .asText();
+            .asString("");
     ProcessBuilder pod = new ProcessBuilder("sh", "-c", network + script);
     pod.environment()
         .putAll(

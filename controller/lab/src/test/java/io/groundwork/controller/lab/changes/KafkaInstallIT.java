@@ -41,8 +41,8 @@ class KafkaInstallIT {
     Groundwork.run("plan", "-i", file()).expectExit(0);
     CommandOutput verified = Groundwork.run("verify", "-i", file(), "--output", "json");
     assertThat(verified.expectExit(0).events("gate"))
-        .allMatch(gate -> gate.path("verdict").asText().equals("pass"))
-        .extracting(gate -> gate.path("gate").asText())
+        .allMatch(gate -> gate.path("verdict").asString("").equals("pass"))
+        .extracting(gate -> gate.path("gate").asString(""))
         .contains(
             "controller serving",
             "one active controller",

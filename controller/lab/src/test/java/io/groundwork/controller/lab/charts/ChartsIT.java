@@ -3,7 +3,6 @@ package io.groundwork.controller.lab.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.resource.system.Polling;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
@@ -25,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Runs Traefik and an admission webhook from charts, on three control planes. */
 @Tag(Suite.CHARTS)

@@ -229,8 +229,8 @@ class FaultDuringChangeIT {
         assertThat(second.count("changed")).isZero();
         assertThat(second.events("failed"))
             .isNotEmpty()
-            .allMatch(f -> f.path("what").asText().equals("locked"))
-            .allMatch(f -> f.path("do").asText().contains("Wait until that run has ended"));
+            .allMatch(f -> f.path("what").asString("").equals("locked"))
+            .allMatch(f -> f.path("do").asString("").contains("Wait until that run has ended"));
       } finally {
         lab.asRoot(scenario.victim, RESUME);
       }

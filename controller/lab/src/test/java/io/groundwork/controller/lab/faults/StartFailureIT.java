@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -24,6 +23,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Provokes failures that occur only when a broker starts, so that no preflight check can detect
@@ -48,13 +48,14 @@ class StartFailureIT {
       throws IOException {
     dropIn("node3", "LimitAS=700M");
     JsonNode heap = reason(install(state).expectExit(3), "node3");
-    assertThat(heap.path("cause").asText()).isEqualTo("heap-not-reserved");
+    assertThat(heap.path("cause").asString("")).isEqualTo("heap-not-reserved");
     repair("node3", "");
 
     atStart("node2", "/root/hold.sh", LOCK_LOG_DIRECTORY);
     JsonNode lock = reason(install(state).expectExit(3), "node2");
-    assertThat(lock.path("cause").asText()).isEqualTo("log-directory-in-use");
-    assertThat(lock.path("means").asText()).contains("/var/lib/kafka is in use by another process");
+    assertThat(lock.path("cause").asString("")).isEqualTo("log-directory-in-use");
+    assertThat(lock.path("means").asString(""))
+        .contains("/var/lib/kafka is in use by another process");
     repair("node2", "systemctl stop holder");
 
     lab.asRoot("node2", "mount -t tmpfs -o size=300m tmpfs /var/lib/kafka");
@@ -63,28 +64,28 @@ class StartFailureIT {
     assertThat(filled.events("gate"))
         .filteredOn(gate -> gate.has("reason"))
         .isNotEmpty()
-        .allMatch(gate -> gate.path("verdict").asText().equals("never"))
-        .extracting(gate -> gate.path("reason").path("cause").asText())
+        .allMatch(gate -> gate.path("verdict").asString("").equals("never"))
+        .extracting(gate -> gate.path("reason").path("cause").asString(""))
         .contains("file-system-full");
     repair("node2", "umount /var/lib/kafka");
 
     atStart("node1", "/root/foreign.sh", WRITE_FOREIGN_DATA);
     CommandOutput failed = install(state).expectExit(3);
     JsonNode foreign = reason(failed, "node1");
-    assertThat(foreign.path("cause").asText()).isEqualTo("foreign-cluster");
-    assertThat(foreign.path("state").asText())
+    assertThat(foreign.path("cause").asString("")).isEqualTo("foreign-cluster");
+    assertThat(foreign.path("state").asString(""))
         .contains("kafka.service")
         .contains("port 9092 closed");
-    assertThat(foreign.path("means").asText())
+    assertThat(foreign.path("means").asString(""))
         .contains("according to /var/lib/kafka/meta.properties, the data belongs to Kafka cluster")
         .contains("Uyx4Ao2aTQ6Ocr1ZPD0MHw");
     assertThat(failed.events("gate"))
         .as("waiting does not help")
-        .filteredOn(gate -> gate.path("host").asText().equals("node1") && gate.has("reason"))
-        .allMatch(gate -> gate.path("verdict").asText().equals("never"));
+        .filteredOn(gate -> gate.path("host").asString("").equals("node1") && gate.has("reason"))
+        .allMatch(gate -> gate.path("verdict").asString("").equals("never"));
     assertThat(failed.out()).doesNotContain(ENVIRONMENT_SECRET).doesNotContain(INVENTORY_SECRET);
     assertArchiveIsCompleteWithoutSecrets(
-        Path.of(failed.events("archive").get(0).path("path").asText()));
+        Path.of(failed.events("archive").get(0).path("path").asString("")));
     repair("node1", "rm /var/lib/kafka/meta.properties");
 
     assertThat(install(state).expectExit(0).events("archive")).isEmpty();
@@ -105,12 +106,11 @@ class StartFailureIT {
     assertThat(files.get("node1/kafka.service.txt")).contains("the keys are ********");
     assertThat(files.get("node1/files/etc/kafka/server.properties"))
         .contains("ssl.keystore.password=********");
-    files.forEach(
-        (name, text) ->
-            assertThat(text)
-                .as(name)
-                .doesNotContain(ENVIRONMENT_SECRET)
-                .doesNotContain(INVENTORY_SECRET));
+    files.forEach((name, text) ->
+        assertThat(text)
+            .as(name)
+            .doesNotContain(ENVIRONMENT_SECRET)
+            .doesNotContain(INVENTORY_SECRET));
   }
 
   private static final String WRITE_FOREIGN_DATA =
@@ -199,7 +199,7 @@ class StartFailureIT {
    */
   private static JsonNode reason(CommandOutput run, String host) {
     return Stream.concat(run.events("gate").stream(), run.events("resource").stream())
-        .filter(event -> event.path("host").asText().equals(host) && event.has("reason"))
+        .filter(event -> event.path("host").asString("").equals(host) && event.has("reason"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no reason of " + host + "\n" + run))
         .path("reason");

@@ -76,11 +76,10 @@ class HealthIT {
   /** Ends the faults that a failed test has left. */
   @AfterEach
   void repair() {
-    Lab.NODES.forEach(
-        node ->
-            lab.asRoot(
-                node,
-                "set +e; nft flush ruleset; systemctl stop hang; umount -l /var/lib/kafka /var/lib/groundwork; systemctl kill -s CONT kafka; systemctl start kafka"));
+    Lab.NODES.forEach(node ->
+        lab.asRoot(
+            node,
+            "set +e; nft flush ruleset; systemctl stop hang; umount -l /var/lib/kafka /var/lib/groundwork; systemctl kill -s CONT kafka; systemctl start kafka"));
     lab.brokers().forEach(lab::awaitPort);
   }
 
@@ -148,15 +147,14 @@ class HealthIT {
       filter("tcp dport != 22 meta length gt 1400 drop");
       // It ends when the leader has given up waiting for node2.
       FutureTask<Void> writing =
-          new FutureTask<>(
-              () -> {
-                cluster.append("wide", 3);
-                return null;
-              });
+          new FutureTask<>(() -> {
+            cluster.append("wide", 3);
+            return null;
+          });
       new Thread(writing).start();
       assertThat(new ScriptedOperator(lab, inventory).once("check").expectExit(3).events("finding"))
-          .filteredOn(each -> each.path("check").asText().equals("mtu"))
-          .extracting(each -> each.path("host").asText())
+          .filteredOn(each -> each.path("check").asString("").equals("mtu"))
+          .extracting(each -> each.path("host").asString(""))
           .containsExactly("node2");
       assertThat(run(3, "status")).contains("node2 mtu");
       ClusterReplicas.get(writing);
@@ -339,10 +337,10 @@ class HealthIT {
     lab.asRoot(
         "node1",
         """
-    [ -e /dev/fuse ] || mknod /dev/fuse c 10 229
-    systemd-run --unit hang bash -c 'exec 3<>/dev/fuse; mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0,allow_other hang /var/lib/kafka; sleep 300'
-    timeout 20 bash -c 'until grep -q ^hang /proc/mounts; do sleep 0.1; done'
-    """);
+        [ -e /dev/fuse ] || mknod /dev/fuse c 10 229
+        systemd-run --unit hang bash -c 'exec 3<>/dev/fuse; mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0,allow_other hang /var/lib/kafka; sleep 300'
+        timeout 20 bash -c 'until grep -q ^hang /proc/mounts; do sleep 0.1; done'
+        """);
     assertThat(run(3, "status"))
         .contains(
             "node1 hanging disk · /var/lib/kafka: no answer", "kafka-controller · members · 3 of 3")

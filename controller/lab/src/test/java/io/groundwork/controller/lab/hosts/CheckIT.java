@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Injects faults into bare hosts, one at a time. The check command must report each fault, and
@@ -217,13 +217,13 @@ class CheckIT {
   private static Set<String> findings(CommandOutput checked) {
     Set<String> findings = new TreeSet<>();
     for (JsonNode finding : checked.events("finding")) {
-      if (!finding.path("level").asText().equals("pass")) {
+      if (!finding.path("level").asString("").equals("pass")) {
         findings.add(
-            finding.path("host").asText()
+            finding.path("host").asString("")
                 + " "
-                + finding.path("check").asText()
+                + finding.path("check").asString("")
                 + " "
-                + finding.path("level").asText()
+                + finding.path("level").asString("")
                 + (finding.path("mends").asBoolean() ? ", fixed by install" : ""));
       }
     }

@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -11,6 +10,7 @@ import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Opens ports with firewalld on real hosts, and checks that a change that locks out the controller
@@ -46,11 +46,11 @@ class FirewallIT {
     CommandOutput refused = install(inventory).expectExit(3);
     JsonNode gate =
         refused.events("gate").stream()
-            .filter(e -> e.path("host").asText().equals("node1"))
+            .filter(e -> e.path("host").asString("").equals("node1"))
             .findFirst()
             .orElseThrow();
-    assertThat(gate.path("verdict").asText()).isEqualTo("never");
-    assertThat(gate.path("why").asText()).contains("the node has reverted the change");
+    assertThat(gate.path("verdict").asString("")).isEqualTo("never");
+    assertThat(gate.path("why").asString("")).contains("the node has reverted the change");
     lab.on("node1", "true").expectExit(0);
     assertThat(lab.asRoot("node1", "ls /run/systemd/system")).doesNotContain("groundwork-undo");
   }

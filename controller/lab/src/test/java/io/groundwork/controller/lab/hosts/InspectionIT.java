@@ -69,11 +69,11 @@ class InspectionIT {
             "sh",
             "-ec",
             """
-        sed -i '1i PasswordAuthentication yes' /etc/ssh/sshd_config
-        systemctl try-reload-or-restart 'ssh*.service'
-        echo 'Defaults requiretty' >/etc/sudoers.d/terminal
-        systemctl start firewalld
-        """)
+            sed -i '1i PasswordAuthentication yes' /etc/ssh/sshd_config
+            systemctl try-reload-or-restart 'ssh*.service'
+            echo 'Defaults requiretty' >/etc/sudoers.d/terminal
+            systemctl start firewalld
+            """)
         .expectExit(0);
 
     logIn();
@@ -107,10 +107,9 @@ class InspectionIT {
     Files.writeString(file(), written.replace("clients: [", "# clients: ["));
     String shut = "firewalld admits no client to " + address() + ":2181";
     assertThat(run("install", "--output=json").expectExit(0).events("endpoint"))
-        .anyMatch(
-            event ->
-                event.path("level").asText().equals("warning")
-                    && event.path("text").asText().contains(shut));
+        .anyMatch(event ->
+            event.path("level").asString("").equals("warning")
+                && event.path("text").asString("").contains(shut));
     assertThat(run("status").expectExit(0).out()).contains(shut, "clients: [NETWORK]");
     assertThatThrownBy(this::connect).isInstanceOf(IOException.class);
 

@@ -178,8 +178,8 @@ class PackagesIT {
         Stream.of("node1", "node2")
             .map(node -> run("install", inventory, "baseline", "--limit", node))
             .flatMap(output -> output.expectExit(3).events("resource").stream())
-            .filter(e -> e.path("outcome").asText().equals("stuck"))
-            .map(e -> e.path("error").asText())
+            .filter(e -> e.path("outcome").asString("").equals("stuck"))
+            .map(e -> e.path("error").asString(""))
             .toList();
     assertThat(errors)
         .hasSize(2)
@@ -196,9 +196,9 @@ class PackagesIT {
         .set("/hosts/node2/accept", "[nfs-server]");
     CommandOutput refused = run("install", inventory, "baseline,nfs", "--limit", "node2");
     assertThat(refused.expectExit(3).events("finding"))
-        .anyMatch(finding -> finding.path("seen").asText().contains("Bad GPG signature"));
+        .anyMatch(finding -> finding.path("seen").asString("").contains("Bad GPG signature"));
     assertThat(refused.events("resource"))
-        .noneMatch(resource -> resource.path("outcome").asText().matches("changed|stuck"));
+        .noneMatch(resource -> resource.path("outcome").asString("").matches("changed|stuck"));
   }
 
   @Test
@@ -220,12 +220,11 @@ class PackagesIT {
               .set("/hosts/node1/baseline/limits", "{nofile: 100000}");
       CommandOutput refused = install(inventory).expectExit(3);
       assertThat(refused.events("finding"))
-          .anyMatch(
-              f ->
-                  f.path("check").asText().equals("firewall")
-                      && f.path("level").asText().equals("error")
-                      && f.path("seen").asText().contains("policy drop in inet mine input")
-                      && f.path("do").asText().contains("accept: [firewall]"));
+          .anyMatch(f ->
+              f.path("check").asString("").equals("firewall")
+                  && f.path("level").asString("").equals("error")
+                  && f.path("seen").asString("").contains("policy drop in inet mine input")
+                  && f.path("do").asString("").contains("accept: [firewall]"));
       assertThat(refused.count("changed")).isZero();
     } finally {
       lab.asRoot("node1", "nft delete table inet mine");

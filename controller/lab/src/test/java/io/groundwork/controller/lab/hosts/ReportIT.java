@@ -135,12 +135,12 @@ class ReportIT {
                 "json")
             .await(LIMIT)
             .expectExit(0);
-    String id = run("history", "--output", "json").events("run").get(0).path("run").asText();
+    String id = run("history", "--output", "json").events("run").get(0).path("run").asString("");
     assertThat(output.events("run"))
-        .filteredOn(e -> e.path("run").asText().equals(id))
+        .filteredOn(e -> e.path("run").asString("").equals(id))
         .hasSize(3)
-        .allMatch(e -> e.path("result").asText().equals("whole"))
-        .allMatch(e -> e.path("command").asText().startsWith("groundwork install -i "))
+        .allMatch(e -> e.path("result").asString("").equals("whole"))
+        .allMatch(e -> e.path("command").asString("").startsWith("groundwork install -i "))
         .allMatch(e -> e.path("changed").asInt() > 10);
   }
 
@@ -160,7 +160,7 @@ class ReportIT {
   void runsAreListedWithTheNewestLast() throws IOException {
     run("plan", "-i", file(lab.inventory())).expectExit(0);
     CommandOutput listed = run("history", "--output", "json").expectExit(0);
-    List<String> ids = listed.events("run").stream().map(e -> e.path("run").asText()).toList();
+    List<String> ids = listed.events("run").stream().map(e -> e.path("run").asString("")).toList();
     assertThat(ids).isSorted().last().isEqualTo(latestRun("plan"));
     assertThat(run("history", "--last", "1").expectExit(0).out())
         .contains(latestRun("plan"), "plan", "done");

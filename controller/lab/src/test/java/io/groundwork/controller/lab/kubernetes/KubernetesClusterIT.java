@@ -70,7 +70,7 @@ class KubernetesClusterIT {
     assertThat(installed.hosts("whole")).containsExactlyElementsOf(Lab.NODES);
     assertThat(installed.events("gate"))
         .isNotEmpty()
-        .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
+        .allMatch(gate -> gate.path("verdict").asString("").equals("pass"));
     kubeconfig = directory.resolve("kubeconfig");
     run("kubeconfig", inventory(), "-o", kubeconfig.toString()).expectExit(0);
     tools = new KubernetesTools(programs.directory().resolve("kubectl"), kubeconfig);
@@ -119,11 +119,10 @@ class KubernetesClusterIT {
   private List<String> brokers() {
     HostsYaml inventory = inventory();
     return Stream.of(0, 1, 2)
-        .map(
-            broker ->
-                inventory.get("/hosts/" + Lab.NODES.get(broker) + "/address")
-                    + ":"
-                    + (NODE_PORT + broker))
+        .map(broker ->
+            inventory.get("/hosts/" + Lab.NODES.get(broker) + "/address")
+                + ":"
+                + (NODE_PORT + broker))
         .toList();
   }
 

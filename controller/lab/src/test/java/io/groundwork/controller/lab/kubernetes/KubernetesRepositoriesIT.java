@@ -54,11 +54,10 @@ class KubernetesRepositoriesIT {
   /** Returns what a refused command has found, with the next steps. */
   private static List<String> errors(String command, HostsYaml inventory) {
     return run(command, inventory, "--output", "json").expectExit(3).events("finding").stream()
-        .filter(finding -> finding.path("level").asText().equals("error"))
-        .map(
-            f ->
-                "%s: %s · %s"
-                    .formatted(f.get("host").asText(), f.get("seen").asText(), f.get("do")))
+        .filter(finding -> finding.path("level").asString("").equals("error"))
+        .map(f ->
+            "%s: %s · %s"
+                .formatted(f.get("host").asString(""), f.get("seen").asString(""), f.get("do")))
         .toList();
   }
 
@@ -115,10 +114,9 @@ class KubernetesRepositoriesIT {
     HostsYaml otherVersion = inventoryOfInit(directory).set(KUBEADM + "/version", "1.29.9");
     assertThat(errors("install", otherVersion))
         .hasSize(2)
-        .allSatisfy(
-            error ->
-                assertThat(error)
-                    .contains("has kubeadm 1.29.9", "available versions of kubelet: 1.29.6-"));
+        .allSatisfy(error ->
+            assertThat(error)
+                .contains("has kubeadm 1.29.9", "available versions of kubelet: 1.29.6-"));
     Files.delete(directory.resolve("hosts.yaml"));
     HostsYaml inventory = inventoryOfInit(directory);
     assertThat(

@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the causes that only a real kubelet reports, on a cluster of one machine. */
 @Tag(Suite.KUBERNETES)
@@ -103,18 +103,18 @@ class PodCausesIT {
 
     JsonNode gate =
         install(folder, manifest).expectExit(3).events("gate").stream()
-            .filter(event -> event.path("gate").asText().equals("manifest pods ready"))
+            .filter(event -> event.path("gate").asString("").equals("manifest pods ready"))
             .findFirst()
             .orElseThrow();
     lab.asRoot(
         "node1",
         "kubectl --kubeconfig=/etc/kubernetes/admin.conf delete deployments --all --cascade=foreground");
 
-    assertThat(gate.path("verdict").asText()).isEqualTo("never");
+    assertThat(gate.path("verdict").asString("")).isEqualTo("never");
     assertThat(gate.path("millis").asLong())
         .as("30 s, and the start of five pods")
         .isLessThan(45_000);
-    assertThat(gate.path("why").asText())
+    assertThat(gate.path("why").asString(""))
         .contains(
             "breaks non-root policy",
             "secret \"absent\" not found",
@@ -143,10 +143,9 @@ class PodCausesIT {
                     "web", EMPTY, SLEEP + "envFrom: [{secretRef: {name: late}}]"));
 
     assertThat(output.expectExit(0).events("note"))
-        .map(note -> note.path("text").asText())
-        .anyMatch(
-            text ->
-                text.startsWith("waiting: gate manifest pods ready")
-                    && text.contains("secret \"late\" not found"));
+        .map(note -> note.path("text").asString(""))
+        .anyMatch(text ->
+            text.startsWith("waiting: gate manifest pods ready")
+                && text.contains("secret \"late\" not found"));
   }
 }

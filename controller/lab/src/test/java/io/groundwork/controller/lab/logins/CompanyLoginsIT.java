@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.logins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.agent.query.LoginQuery.ProviderTrust;
 import io.groundwork.agent.query.LoginQuery.TokenRequest;
 import io.groundwork.agent.query.handler.ProviderHttp;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Logs clients in with the tokens, tickets and certificates of real servers. Two hosts have
@@ -110,15 +110,14 @@ class CompanyLoginsIT {
 
   @Test
   void eachLoginHasExactlyItsRights() {
-    SoftAssertions.assertSoftly(
-        softly -> {
-          softly.assertThat(company.javaClient(orders)).isEqualTo(ORDERS);
-          softly.assertThat(company.javaClient(etl)).isEqualTo(ETL);
-          softly.assertThat(company.javaClient(billing)).isEqualTo(BILLING);
-          softly.assertThat(company.kcat(orders)).containsExactly("write orders", "read orders");
-          softly.assertThat(company.kcat(etl)).containsExactly("read orders");
-          softly.assertThat(company.kcat(billing)).containsExactly("write other", "read other");
-        });
+    SoftAssertions.assertSoftly(softly -> {
+      softly.assertThat(company.javaClient(orders)).isEqualTo(ORDERS);
+      softly.assertThat(company.javaClient(etl)).isEqualTo(ETL);
+      softly.assertThat(company.javaClient(billing)).isEqualTo(BILLING);
+      softly.assertThat(company.kcat(orders)).containsExactly("write orders", "read orders");
+      softly.assertThat(company.kcat(etl)).containsExactly("read orders");
+      softly.assertThat(company.kcat(billing)).containsExactly("write other", "read other");
+    });
     assertThat(groundwork(inventory(), "verify").expectExit(0).out())
         .contains(
             "an unsigned and a foreign token are refused; a token of kafka-check logs in",
@@ -231,7 +230,7 @@ class CompanyLoginsIT {
             "kafka");
     String reply = ProviderHttp.requestToken(request, 20_000).body();
     Path token = folder.resolve("token");
-    Files.writeString(token, new ObjectMapper().readTree(reply).get("access_token").asText());
+    Files.writeString(token, new ObjectMapper().readTree(reply).get("access_token").asString(""));
     return company.changed(orders, endpoint, "file:" + token);
   }
 

@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Boots an NFS server without the disk of its exports, which was mounted by hand. The virtual
@@ -55,7 +55,7 @@ class ExportDiskIT {
     CommandOutput refused = install().expectExit(3);
     assertThat(refused.count("changed")).isZero();
     assertThat(refused.events("finding"))
-        .filteredOn(finding -> finding.path("check").asText().equals("data-gone"))
+        .filteredOn(finding -> finding.path("check").asString("").equals("data-gone"))
         .map(JsonNode::toString)
         .satisfiesExactly(
             disk -> assertThat(disk).contains(DISK + " lies on another file system", uuid),

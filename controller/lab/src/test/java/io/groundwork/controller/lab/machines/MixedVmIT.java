@@ -77,11 +77,11 @@ class MixedVmIT {
     installed = true;
     assertThat(first.hosts("whole")).containsExactlyInAnyOrder("node1", "node2", "node3", SERVER);
     assertThat(first.events("gate"))
-        .anyMatch(gate -> gate.path("gate").asText().equals("write and read back"))
-        .anyMatch(gate -> gate.path("gate").asText().equals("produce and consume"))
-        .anyMatch(gate -> gate.path("gate").asText().equals("kubeadm preflight"))
-        .anyMatch(gate -> gate.path("gate").asText().equals("clocks in step"))
-        .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
+        .anyMatch(gate -> gate.path("gate").asString("").equals("write and read back"))
+        .anyMatch(gate -> gate.path("gate").asString("").equals("produce and consume"))
+        .anyMatch(gate -> gate.path("gate").asString("").equals("kubeadm preflight"))
+        .anyMatch(gate -> gate.path("gate").asString("").equals("clocks in step"))
+        .allMatch(gate -> gate.path("verdict").asString("").equals("pass"));
   }
 
   /**

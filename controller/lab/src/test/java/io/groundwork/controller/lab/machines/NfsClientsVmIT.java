@@ -123,8 +123,8 @@ class NfsClientsVmIT {
       assertThat(verified.out()).contains("on /mnt/stale is stale", "on /mnt/hanging hangs");
       assertThat(verified.count("would_change")).isZero();
       assertThat(verified.events("gate"))
-          .anyMatch(gate -> gate.path("gate").asText().endsWith("with version 3"))
-          .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
+          .anyMatch(gate -> gate.path("gate").asString("").endsWith("with version 3"))
+          .allMatch(gate -> gate.path("verdict").asString("").equals("pass"));
     } finally {
       lab.asRoot(NODE, "ip link set outside up; umount -l /mnt/{well,stale,hanging}");
     }

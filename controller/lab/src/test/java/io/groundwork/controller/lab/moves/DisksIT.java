@@ -3,8 +3,6 @@ package io.groundwork.controller.lab.moves;
 import static io.groundwork.controller.lab.ClusterReplicas.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.ClusterReplicas;
 import io.groundwork.controller.lab.CommandOutput;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Replaces, evens out and loses the log directories of broker 1 on node2. */
 @UnderLoad
@@ -99,7 +99,10 @@ class DisksIT {
     String json = KafkaTools.of(lab).run(tool, "--describe");
     List<Long> shares = new ArrayList<>();
     for (JsonNode broker :
-        new ObjectMapper().readTree(json.substring(json.indexOf('{'))).path("brokers")) {
+        JsonMapper.builderWithJackson2Defaults()
+            .build()
+            .readTree(json.substring(json.indexOf('{')))
+            .path("brokers")) {
       // The directories of a host share its one disk.
       for (JsonNode directory : broker.path("logDirs")) {
         long bytes = directory.findValues("size").stream().mapToLong(JsonNode::asLong).sum();

@@ -63,7 +63,7 @@ class ReleaseUpgradeIT {
             Groundwork.run("history", "--nodes", "-i", file, "--output", "json")
                 .expectExit(0)
                 .events("run"))
-        .extracting(run -> run.path("version").asText())
+        .extracting(run -> run.path("version").asString(""))
         .contains("1.0.0")
         .anyMatch(version -> !version.equals("1.0.0"));
 

@@ -46,8 +46,8 @@ class HardenedHostIT {
     CommandOutput first = Groundwork.install(inventory).expectExit(0);
 
     assertThat(first.events("finding"))
-        .filteredOn(finding -> finding.path("level").asText().equals("warning"))
-        .extracting(finding -> finding.path("check").asText())
+        .filteredOn(finding -> finding.path("level").asString("").equals("warning"))
+        .extracting(finding -> finding.path("check").asString(""))
         .contains("sudo-log")
         .doesNotContain("programs-run");
     assertThat(lab.asRoot("node1", "stat -c '%a %U' /opt/groundwork /var/lib/groundwork /srv/own"))

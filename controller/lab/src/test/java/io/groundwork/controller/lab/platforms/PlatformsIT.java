@@ -126,7 +126,7 @@ class PlatformsIT {
     assertThat(first.hosts("whole")).hasSize(3);
     assertThat(first.events("gate"))
         .isNotEmpty()
-        .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
+        .allMatch(gate -> gate.path("verdict").asString("").equals("pass"));
     String mapped = "cat /proc/$(systemctl show -p MainPID --value kafka)/maps";
     assertThat(lab.asRoot("node1", mapped)).contains("/libc-2.17.so");
     assertThat(lab.asRoot("node2", mapped)).contains("/libc-2.28.so");

@@ -141,6 +141,6 @@ class RackIT {
   }
 
   private static List<String> notes(CommandOutput output) {
-    return output.events("note").stream().map(note -> note.path("text").asText()).toList();
+    return output.events("note").stream().map(note -> note.path("text").asString("")).toList();
   }
 }

@@ -41,9 +41,9 @@ class RebootZooKeeperIT {
 
       assertThat(round.hosts("whole")).containsExactlyElementsOf(Lab.NODES);
       assertThat(round.events("gate"))
-          .filteredOn(gate -> gate.path("gate").asText().equals("leaders returned"))
+          .filteredOn(gate -> gate.path("gate").asString("").equals("leaders returned"))
           .hasSize(3)
-          .allMatch(gate -> gate.path("verdict").asText().equals("pass"));
+          .allMatch(gate -> gate.path("verdict").asString("").equals("pass"));
       lab.endWithoutRefusal(load, "a round of reboots with ZooKeeper");
     }
     assertThat(lab.bootIds()).doesNotContainAnyElementsOf(before);

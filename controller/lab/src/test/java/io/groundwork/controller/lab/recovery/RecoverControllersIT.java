@@ -137,7 +137,7 @@ class RecoverControllersIT {
             .findFirst()
             .orElseThrow()
             .get(1)
-            .asText();
+            .asString("");
     cluster.run("recover", "--yes", "--gone", "node1", "--lose", topics).expectExit(0);
 
     assertThat(topics).contains("orders");

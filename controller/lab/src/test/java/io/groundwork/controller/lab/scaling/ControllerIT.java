@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.KafkaTools;
@@ -15,6 +14,7 @@ import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Loses the data of most controllers of a Kafka 4 cluster, and restores it. */
 @Tag(Suite.SCALING)
@@ -40,7 +40,7 @@ class ControllerIT {
 
     CommandOutput refused = Groundwork.install(lab.kafka4Inventory()).expectExit(3);
     assertThat(refused.events("finding"))
-        .filteredOn(finding -> finding.path("check").asText().equals("data-gone"))
+        .filteredOn(finding -> finding.path("check").asString("").equals("data-gone"))
         .singleElement()
         .extracting(JsonNode::toString, InstanceOfAssertFactories.STRING)
         .contains("2 of 3 controllers", "node1, node2", "groundwork recover");

@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.KafkaTools;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Reinstalls hosts of a running Kafka 4 cluster and lets them rejoin it. */
 @UnderLoad
@@ -167,7 +167,7 @@ class RebuildIT {
       assertThat(rebuilds.rebuild("node2").expectExit(3).out()).contains("--lose alone");
       assertThat(lab.asRoot("node2", "systemctl is-active kafka || true")).isEqualTo("inactive");
       assertThat(rebuilds.rebuild("node2", "--lose", "alone").expectExit(0).events("gate"))
-          .extracting(gate -> gate.path("gate").asText())
+          .extracting(gate -> gate.path("gate").asString(""))
           .contains("lost partitions have a leader");
       rebuilds.verify();
     } finally {
@@ -195,11 +195,9 @@ class RebuildIT {
   /** Returns the main process and the start time of each service on these hosts. */
   private List<String> serviceProcesses(String... nodes) {
     return Stream.of(nodes)
-        .map(
-            node ->
-                lab.asRoot(
-                    node,
-                    "systemctl show -p MainPID -p ActiveEnterTimestamp kafka kafka-controller"))
+        .map(node ->
+            lab.asRoot(
+                node, "systemctl show -p MainPID -p ActiveEnterTimestamp kafka kafka-controller"))
         .toList();
   }
 
@@ -228,7 +226,7 @@ class RebuildIT {
 
   private static List<String> failures(CommandOutput output) {
     return output.events().stream()
-        .filter(e -> e.has("next") || e.path("event").asText().equals("failed"))
+        .filter(e -> e.has("next") || e.path("event").asString("").equals("failed"))
         .map(JsonNode::toString)
         .toList();
   }

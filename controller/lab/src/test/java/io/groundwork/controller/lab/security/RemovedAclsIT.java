@@ -4,7 +4,6 @@ import static io.groundwork.controller.lab.ConnectWorkers.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.component.security.SampleCompany;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.ClientSettings;
@@ -35,6 +34,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Takes rights out of the inventory of small clusters, and tries them with Kafka's client. */
 @Tag(Suite.SECURITY)
@@ -214,15 +214,15 @@ class RemovedAclsIT {
   }
 
   private static List<String> findings(CommandOutput output) {
-    return output.events("finding").stream().map(each -> each.path("check").asText()).toList();
+    return output.events("finding").stream().map(each -> each.path("check").asString("")).toList();
   }
 
   /** Runs the commands of these findings as they are printed. */
   private void followAdvice(CommandOutput output, String check) {
     assertThat(findings(output)).contains(check);
     for (JsonNode finding : output.events("finding")) {
-      if (finding.path("check").asText().equals(check)) {
-        String commands = finding.path("do").asText().split("On node1, after sudo -i: ", 2)[1];
+      if (finding.path("check").asString("").equals(check)) {
+        String commands = finding.path("do").asString("").split("On node1, after sudo -i: ", 2)[1];
         lab.script("enter", "node1", "bash", "-lc", ACL_TOOL + commands).expectExit(0);
       }
     }

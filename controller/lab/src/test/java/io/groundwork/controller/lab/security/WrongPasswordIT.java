@@ -60,7 +60,7 @@ class WrongPasswordIT {
     CommandOutput refused = run("right-one", "install", "--yes", "--output", "json").expectExit(3);
     Advice advice =
         refused.events("finding").stream()
-            .filter(each -> each.path("level").asText().equals("error"))
+            .filter(each -> each.path("level").asString("").equals("error"))
             .map(AdviceJson::read)
             .findFirst()
             .orElseThrow();

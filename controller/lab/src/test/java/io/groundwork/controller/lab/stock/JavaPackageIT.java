@@ -96,7 +96,7 @@ class JavaPackageIT {
     return commands.run("status").events().stream()
         .flatMap(event -> event.findParents("host").stream())
         .filter(line -> line.toString().contains("Java's package was updated"))
-        .map(line -> line.path("host").asText())
+        .map(line -> line.path("host").asString(""))
         .distinct()
         .sorted()
         .toList();

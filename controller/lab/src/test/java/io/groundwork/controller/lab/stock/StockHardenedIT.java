@@ -2,7 +2,6 @@ package io.groundwork.controller.lab.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.controller.fixture.AdviceJson;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.Lab;
@@ -17,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Follows a new user's first commands, and their advice, on hosts that are hardened for CIS. */
 @Tag(Suite.STOCK)
@@ -69,11 +69,11 @@ class StockHardenedIT {
 
     List<JsonNode> errors =
         user.run("./groundwork install --output json").expectExit(3).events("finding").stream()
-            .filter(finding -> finding.path("level").asText().equals("error"))
+            .filter(finding -> finding.path("level").asString("").equals("error"))
             .toList();
 
     assertThat(errors)
-        .extracting(error -> error.path("check").asText())
+        .extracting(error -> error.path("check").asString(""))
         .contains("packages-available", "unit-masked", "sysctl-override");
     assertThat(lab.fingerprint("node1")).isEqualTo(before);
     errors.forEach(error -> follow(error, inventory));
@@ -104,8 +104,8 @@ class StockHardenedIT {
   }
 
   private void follow(JsonNode error, HostsYaml inventory) {
-    if (error.path("check").asText().equals("packages-available")) {
-      assertThat(error.path("do").asText()).contains("baseline.repositories");
+    if (error.path("check").asString("").equals("packages-available")) {
+      assertThat(error.path("do").asString("")).contains("baseline.repositories");
       inventory.set(
           "/components/baseline/repositories",
           "[{name: mirror, url: 'file:///srv/repo/baseos', " + KEY + "}]");

@@ -112,7 +112,7 @@ class InstallIT {
     CommandOutput verified =
         Groundwork.run("verify", "-i", inventory.write().toString(), "--output", "json");
     assertThat(verified.expectExit(3).events("gate"))
-        .extracting(gate -> gate.path("reason").path("cause").asText())
+        .extracting(gate -> gate.path("reason").path("cause").asString(""))
         .contains("unit-stopped");
     assertThat(Groundwork.install(inventory).expectExit(0).changedResources())
         .containsExactly("node2 service kafka.service");
@@ -183,8 +183,8 @@ class InstallIT {
     awaitExpiry(2);
     CommandOutput verified = Groundwork.run("verify", "-i", file, "--output", "json").expectExit(4);
     assertThat(verified.events("gate"))
-        .allMatch(gate -> gate.path("verdict").asText().equals("pass"))
-        .extracting(gate -> gate.path("gate").asText())
+        .allMatch(gate -> gate.path("verdict").asString("").equals("pass"))
+        .extracting(gate -> gate.path("gate").asString(""))
         .contains("one leader", "write and read back", "partitions in sync", "produce and consume");
     assertThat(verified.hosts("whole")).containsExactly("node1", "node2");
     CommandOutput planned = Groundwork.run("plan", "-i", file, "--output", "json").expectExit(4);
@@ -192,7 +192,7 @@ class InstallIT {
     assertThat(planned.count("same")).isPositive();
     CommandOutput checked = Groundwork.run("check", "-i", file, "--output", "json").expectExit(4);
     assertThat(checked.events("finding"))
-        .extracting(finding -> finding.path("host").asText())
+        .extracting(finding -> finding.path("host").asString(""))
         .contains("node1", "node2")
         .doesNotContain("node3");
     CommandOutput installed = Groundwork.install(inventory).expectExit(4);
@@ -204,9 +204,9 @@ class InstallIT {
     assertThat(refused.count("changed")).isZero();
     assertThat(refused.hosts("untouched")).containsExactly("node1", "node2");
     assertThat(refused.events("finding"))
-        .filteredOn(finding -> finding.path("check").asText().equals("restart"))
+        .filteredOn(finding -> finding.path("check").asString("").equals("restart"))
         .isNotEmpty()
-        .allMatch(finding -> finding.path("seen").asText().contains("without node3"));
+        .allMatch(finding -> finding.path("seen").asString("").contains("without node3"));
     lab.start("node3");
     Groundwork.install(inventory).expectExit(0);
   }

@@ -1,10 +1,5 @@
 package io.groundwork.controller.component.shared.installed;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.ReinstallQuery;
@@ -24,6 +19,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Records how far the reinstalls of all hosts have got. Every host has a copy, so it outlives each
@@ -85,12 +87,16 @@ public record ReinstallRecord(
   }
 
   public static ReinstallRecord parse(String text) throws IOException {
-    JsonNode tree = Mapper.JSON.readTree(text.substring(text.indexOf('\n') + 1));
-    int format = RecordKind.REINSTALL_ROUND.require(tree.path("format").asText());
-    if (format == 1 && tree instanceof ObjectNode fields) {
-      fields.put("format", FORMAT).set("round", Mapper.JSON.valueToTree(FIRST));
+    try {
+      JsonNode tree = Mapper.JSON.readTree(text.substring(text.indexOf('\n') + 1));
+      int format = RecordKind.REINSTALL_ROUND.require(tree.path("format").asString(""));
+      if (format == 1 && tree instanceof ObjectNode fields) {
+        fields.put("format", FORMAT).set("round", Mapper.JSON.valueToTree(FIRST));
+      }
+      return Mapper.JSON.treeToValue(tree, ReinstallRecord.class);
+    } catch (JacksonException e) {
+      throw new IOException(e.getMessage(), e);
     }
-    return Mapper.JSON.treeToValue(tree, ReinstallRecord.class);
   }
 
   public File file() {
@@ -194,9 +200,10 @@ public record ReinstallRecord(
   /** Starts Jackson only where there is a record, because that is slow. */
   private static final class Mapper {
     static final ObjectMapper JSON =
-        new ObjectMapper()
+        JsonMapper.builderWithJackson2Defaults()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
 
     private Mapper() {}
   }

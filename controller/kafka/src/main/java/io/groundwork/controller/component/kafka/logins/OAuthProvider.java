@@ -1,8 +1,5 @@
 package io.groundwork.controller.component.kafka.logins;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.LoginQuery.ProviderTrust;
@@ -20,6 +17,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The OAuth provider of an inventory, and what it publishes.
@@ -128,15 +130,15 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
     LoginQuery.Document query = new LoginQuery.Document(url, trust, HTTP_MILLIS);
     Answer.Text document = QueryResult.of(query, reader.read(query)).orThrow();
     Map<String, String> members = new HashMap<>();
-    try (JsonParser json = JSON.createParser(document.text())) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), document.text())) {
       while (json.nextToken() != null) {
-        boolean isAtTop = json.getParsingContext().getNestingDepth() == 1;
+        boolean isAtTop = json.streamReadContext().getNestingDepth() == 1;
         if (json.hasToken(JsonToken.VALUE_STRING)
             && (isAtTop || !members.containsKey(json.currentName()))) {
-          members.put(json.currentName(), json.getText());
+          members.put(json.currentName(), json.getString());
         }
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new IOException(url + " does not answer in JSON", e);
     }
     return members;

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.controller.checklist.MachineChecklist;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -12,6 +11,7 @@ import io.groundwork.inventory.value.Cidr;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The template model of the configuration file with which kubeadm creates a cluster, or adds a node
@@ -82,13 +82,8 @@ public record KubeadmConfig(KubernetesCluster cluster, KubeNode node, boolean jo
   private String yaml(Map<String, String> arguments) {
     return api().equals(LISTS)
         ? arguments.entrySet().stream()
-            .map(
-                each ->
-                    "{name: "
-                        + each.getKey()
-                        + ", value: "
-                        + YamlText.quoted(each.getValue())
-                        + "}")
+            .map(each ->
+                "{name: " + each.getKey() + ", value: " + YamlText.quoted(each.getValue()) + "}")
             .collect(Collectors.joining(", ", "[", "]"))
         : arguments.entrySet().stream()
             .map(each -> each.getKey() + ": " + YamlText.quoted(each.getValue()))

@@ -3,8 +3,6 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import static io.groundwork.agent.resource.kubernetes.ProgramSettings.KUBELET;
 import static io.groundwork.agent.resource.kubernetes.ProgramSettings.PROXY;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.FactRequest.PathState;
@@ -46,6 +44,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Finds the programs of a node whose settings differ from the inventory's. */
 public record NodeSettings(Inventory inventory, KubernetesCluster cluster, KubeNode node) {

@@ -1,8 +1,5 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.FileBackup;
@@ -15,6 +12,10 @@ import io.groundwork.controller.component.kubeadm.node.TemplateModels;
 import io.groundwork.inventory.value.Version;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A node's config.toml: Groundwork's settings, and all others that the file has. */
 public record ContainerdConfig(KubeNode node) {
@@ -41,7 +42,7 @@ public record ContainerdConfig(KubeNode node) {
       return File.hasMark(text(PRESENT)) && !settings.equals(TomlText.parse(unedited().content()))
           ? List.of(new File(PATH, File.withoutMark(text(PRESENT)), "root", "root", "0600", true))
           : List.of();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return List.of(); // containerd cannot start with it, so the reset moves it aside.
     }
   }
@@ -50,7 +51,7 @@ public record ContainerdConfig(KubeNode node) {
   public void check(HostCheck check) {
     try {
       ContainerdMerge merge = merge(text(PRESENT));
-      String socket = merge.settings().at("/grpc/address").asText();
+      String socket = merge.settings().at("/grpc/address").asString("");
       if (!socket.isEmpty() && !socket.endsWith(KubeNode.CONTAINERD_SOCKET)) {
         check.error(
             PATH + " sets the socket " + socket,
@@ -62,7 +63,7 @@ public record ContainerdConfig(KubeNode node) {
             "Kubernetes needs these values; all other settings stay, and reset restores the file",
             "To keep a sandbox image, set kubeadm.sandbox_image.");
       }
-    } catch (JsonProcessingException e) {
+    } catch (StreamReadException e) {
       check.error(
           PATH + " is not valid TOML, near line " + e.getLocation().getLineNr(),
           "install must add settings to this file: " + e.getOriginalMessage(),
@@ -82,19 +83,19 @@ public record ContainerdConfig(KubeNode node) {
         }
       }
       return new File(PATH, own, "root", "root", "0644", false);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       // The check refuses this file; other commands must leave it as it is.
       return new File(PATH, found, "root", "root", "0600", true);
     }
   }
 
-  private ContainerdMerge merge(String found) throws JsonProcessingException {
+  private ContainerdMerge merge(String found) {
     ObjectNode settings = TomlText.parse(found);
     return new ContainerdMerge(settings, needed(settings));
   }
 
-  private ObjectNode needed(JsonNode found) throws JsonProcessingException {
-    return TomlText.parse(own(found.path("version").asInt() > 2));
+  private ObjectNode needed(JsonNode found) {
+    return TomlText.parse(own(found.path("version").asInt(0) > 2));
   }
 
   /** Returns the secrets that no name gives away, as it does a password. */
@@ -102,7 +103,7 @@ public record ContainerdConfig(KubeNode node) {
     return Stream.of("auth", "Authorization", "authorization")
         .flatMap(name -> settings.findValues(name).stream())
         .map(value -> value.isObject() ? value.path("auth") : value)
-        .map(value -> (value.isArray() ? value.path(0) : value).asText())
+        .map(value -> (value.isArray() ? value.path(0) : value).asString(""))
         .filter(value -> !value.isEmpty())
         .toList();
   }

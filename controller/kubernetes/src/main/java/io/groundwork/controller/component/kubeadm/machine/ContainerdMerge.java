@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Adds what Kubernetes needs to containerd's settings, in the version that they have. */
 final class ContainerdMerge {
@@ -19,10 +19,10 @@ final class ContainerdMerge {
   ContainerdMerge(ObjectNode found, ObjectNode needed) {
     settings = found;
     if (found.get("disabled_plugins") instanceof ArrayNode disabled) {
-      disabled.removeIf(name -> name.asText().matches(ANY_CRI));
+      disabled.removeIf(name -> name.asString("").matches(ANY_CRI));
     }
     ObjectNode plugins = needed.withObjectProperty("plugins");
-    if (found.path("version").asInt() < 2) {
+    if (found.path("version").asInt(0) < 2) {
       if (hasShortNames()) {
         plugins.set(SHORT_CRI, plugins.remove(CRI));
       } else {
@@ -35,7 +35,7 @@ final class ContainerdMerge {
       ((ObjectNode) table).remove("systemd_cgroup");
     }
     for (JsonNode runtime : found.findParents("runtime_type")) {
-      if (runtime.get("runtime_type").asText().equals("io.containerd.runc.v2")) {
+      if (runtime.get("runtime_type").asString("").equals("io.containerd.runc.v2")) {
         runtime.withObjectProperty("options").put("SystemdCgroup", true);
       }
     }
@@ -52,39 +52,37 @@ final class ContainerdMerge {
 
   /** Version 1 names its plugins without their type. */
   private boolean hasShortNames() {
-    List<String> names = new ArrayList<>();
-    settings.path("plugins").fieldNames().forEachRemaining(names::add);
-    settings.path("disabled_plugins").forEach(name -> names.add(name.asText()));
-    settings.path("required_plugins").forEach(name -> names.add(name.asText()));
+    List<String> names = new ArrayList<>(settings.path("plugins").propertyNames());
+    settings.path("disabled_plugins").forEach(name -> names.add(name.asString("")));
+    settings.path("required_plugins").forEach(name -> names.add(name.asString("")));
     return names.stream().anyMatch(name -> !name.contains("."));
   }
 
   private void merge(ObjectNode table, JsonNode needed) {
-    needed.forEachEntry(
-        (key, value) -> {
-          JsonNode found = table.path(key);
-          if (value.isObject() && found instanceof ObjectNode inner) {
-            merge(inner, value);
-          } else if (key.equals("bin_dir") && table.get("bin_dirs") instanceof ArrayNode all) {
-            // containerd refuses both at once.
-            table.remove(key);
-            if (all.valueStream().noneMatch(value::equals)) {
-              all.add(value);
-            }
-          } else if (!key.equals("config_path") || !hasOwnRegistries(table)) {
-            if (!found.asText().isEmpty() && !found.equals(value)) {
-              replaced.add(key.equals("password") ? key : key + " " + found + " becomes " + value);
-            }
-            table.set(key, value);
-          }
-        });
+    needed.forEachEntry((key, value) -> {
+      JsonNode found = table.path(key);
+      if (value.isObject() && found instanceof ObjectNode inner) {
+        merge(inner, value);
+      } else if (key.equals("bin_dir") && table.get("bin_dirs") instanceof ArrayNode all) {
+        // containerd refuses both at once.
+        table.remove(key);
+        if (all.valueStream().noneMatch(value::equals)) {
+          all.add(value);
+        }
+      } else if (!key.equals("config_path") || !hasOwnRegistries(table)) {
+        if (!found.asString("").isEmpty() && !found.equals(value)) {
+          replaced.add(key.equals("password") ? key : key + " " + found + " becomes " + value);
+        }
+        table.set(key, value);
+      }
+    });
   }
 
   /** containerd refuses config_path beside mirrors, and beside a registry's tls. */
   private static boolean hasOwnRegistries(JsonNode registry) {
     // This list is the default of containerd 2.2.0, which then reads neither directory.
     return !List.of("", "/etc/containerd/certs.d:/etc/docker/certs.d")
-            .contains(registry.path("config_path").asText())
+            .contains(registry.path("config_path").asString(""))
         || !registry.path("mirrors").isEmpty()
         || registry.path("configs").findValue("tls") != null;
   }

@@ -1,8 +1,5 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PrivateFile;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
@@ -10,6 +7,10 @@ import io.groundwork.agent.resource.FileBackup;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds the systemd cgroup driver, which Docker and the kubelet must share, to Docker's
@@ -37,7 +38,7 @@ public final class DaemonJson {
   private static Optional<String> withDriver(String text) {
     try {
       return text.contains(DRIVER) ? Optional.empty() : Optional.of(with(text));
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       return Optional.empty(); // not JSON, which preflight reports as an error
     }
   }
@@ -51,7 +52,7 @@ public final class DaemonJson {
     try {
       with(text);
       return null;
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       return "not a JSON object";
     }
   }
@@ -61,13 +62,13 @@ public final class DaemonJson {
   }
 
   private static String with(String text) throws IOException {
-    JsonMapper mapper = new JsonMapper();
+    JsonMapper mapper = JsonMapper.builderWithJackson2Defaults().build();
     if (!(mapper.readTree(text) instanceof ObjectNode settings)) {
       throw new IOException("not a JSON object");
     }
     ArrayNode options =
         settings.get(OPTIONS) instanceof ArrayNode present ? present : settings.putArray(OPTIONS);
-    options.removeIf(option -> option.asText().startsWith("native.cgroupdriver=")).add(DRIVER);
+    options.removeIf(option -> option.asString("").startsWith("native.cgroupdriver=")).add(DRIVER);
     return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(settings) + "\n";
   }
 }

@@ -1,7 +1,5 @@
 package io.groundwork.controller.component.kubeadm.machine;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.groundwork.agent.download.BasicLogin;
 import io.groundwork.agent.query.SourceQuery.RegistryServer;
 import io.groundwork.agent.resource.File;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The logins at the end of config.toml, the only place where all releases bind one to its server. A
@@ -44,8 +44,8 @@ record RegistryLogins(KubeNode node) {
       BasicLogin login = Registries.login(entry.getValue());
       if (login != null) {
         String server = RegistryServer.defaultApi(entry.getKey()).split("/", -1)[2];
-        String password = new TextNode(login.password()).toString();
-        text.append(TABLE.formatted(plugin.get(), server, new TextNode(login.user()), password));
+        String password = new StringNode(login.password()).toString();
+        text.append(TABLE.formatted(plugin.get(), server, new StringNode(login.user()), password));
         secrets.add(password);
       }
     }
@@ -80,15 +80,14 @@ record RegistryLogins(KubeNode node) {
       return TomlText.parse(config)
           .path("plugins")
           .propertyStream()
-          .filter(
-              p ->
-                  p.getValue()
-                      .at("/registry/config_path")
-                      .asText()
-                      .contains(ImageSupply.REGISTRIES))
+          .filter(p ->
+              p.getValue()
+                  .at("/registry/config_path")
+                  .asString("")
+                  .contains(ImageSupply.REGISTRIES))
           .map(Map.Entry::getKey)
           .findFirst();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

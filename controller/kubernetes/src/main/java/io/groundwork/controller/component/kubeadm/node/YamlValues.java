@@ -1,16 +1,36 @@
 package io.groundwork.controller.component.kubeadm.node;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.secret.SecretWords;
+import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.PlainScalar;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.emitter.Emitter;
+import org.yaml.snakeyaml.events.DocumentEndEvent;
+import org.yaml.snakeyaml.events.DocumentStartEvent;
+import org.yaml.snakeyaml.events.ImplicitTuple;
+import org.yaml.snakeyaml.events.MappingEndEvent;
+import org.yaml.snakeyaml.events.MappingStartEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.events.SequenceEndEvent;
+import org.yaml.snakeyaml.events.SequenceStartEvent;
+import org.yaml.snakeyaml.events.StreamEndEvent;
+import org.yaml.snakeyaml.events.StreamStartEvent;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads, merges and writes settings of any shape, for Helm and Kubernetes. */
 public final class YamlValues {
@@ -18,10 +38,10 @@ public final class YamlValues {
   public static final String CONFIG_DATA = "configData";
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final YAMLMapper YAML =
-      YAMLMapper.builder()
-          .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER, YAMLGenerator.Feature.SPLIT_LINES)
-          .build();
+  private static final ImplicitTuple NO_TAG = new ImplicitTuple(true, true);
+
+  /** Matches the keys that begin like a number or like null, or have a control character. */
+  private static final Pattern UNUSUAL_KEY = Pattern.compile("(?s)|[-+.~0-9].*|.*[\\x00-\\x1F].*");
 
   private YamlValues() {}
 
@@ -45,7 +65,7 @@ public final class YamlValues {
     }
     return value instanceof PlainScalar plain && !isText
         ? typed(plain.text())
-        : NODES.textNode(value.toString());
+        : NODES.stringNode(value.toString());
   }
 
   /** Follows YAML 1.1, as helm does. But a number that would change, like 3.10, stays a text. */
@@ -58,7 +78,7 @@ public final class YamlValues {
     }
     return text.matches("-?(0|[1-9][0-9]*)\\.[0-9]*[1-9]")
         ? NODES.numberNode(new BigDecimal(text))
-        : NODES.textNode(text);
+        : NODES.stringNode(text);
   }
 
   /** Merges maps key by key; all else replaces. Null stays, so that helm drops its default, too. */
@@ -80,27 +100,73 @@ public final class YamlValues {
     if (value instanceof Map<?, ?> map) {
       return String.valueOf(map.get("kind")).equals("Secret")
           || map.entrySet().stream()
-              .anyMatch(
-                  entry ->
-                      SecretWords.isNameOfSecret(entry.getKey().toString())
-                          || hasSecret(entry.getValue()));
+              .anyMatch(entry ->
+                  SecretWords.isNameOfSecret(entry.getKey().toString())
+                      || hasSecret(entry.getValue()));
     }
     return value instanceof List<?> list && list.stream().anyMatch(YamlValues::hasSecret);
   }
 
+  /**
+   * Returns a value as a whole number, also if it is written as 3.0, in quotes, or as a boolean.
+   */
+  public static int wholeNumber(JsonNode value, int otherwise) {
+    if (value.isBoolean()) {
+      return value.booleanValue() ? 1 : 0;
+    }
+    return value.isNumber()
+        ? value.numberValue().intValue()
+        : NumberInput.parseAsInt(value.asString(""), otherwise);
+  }
+
+  /** Reads a map that is a part of the program. */
   public static ObjectNode parse(String text) {
+    return JsonMapper.shared()
+        .valueToTree(new Yaml(new SafeConstructor(new LoaderOptions())).load(text));
+  }
+
+  /**
+   * Writes the values in blocks, each text in double quotes. Other bytes would restart services.
+   */
+  public static String text(ObjectNode values) {
+    DumperOptions options = new DumperOptions();
+    options.setSplitLines(false);
+    StringWriter text = new StringWriter();
+    Emitter out = new Emitter(text, options);
     try {
-      return YAML.readValue(text, ObjectNode.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the template of the values is not valid YAML", e);
+      out.emit(new StreamStartEvent(null, null));
+      out.emit(new DocumentStartEvent(null, null, false, null, Map.of()));
+      write(values, out);
+      out.emit(new DocumentEndEvent(null, null, false));
+      out.emit(new StreamEndEvent(null, null));
+    } catch (IOException e) {
+      throw new IllegalStateException("a string could not be written to memory", e);
+    }
+    return text.toString();
+  }
+
+  private static void write(JsonNode value, Emitter out) throws IOException {
+    if (value.isObject()) {
+      out.emit(new MappingStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+      for (Map.Entry<String, JsonNode> entry : value.properties()) {
+        String key = entry.getKey();
+        out.emit(scalar(key, YamlText.isKeyword(key) || UNUSUAL_KEY.matcher(key).matches()));
+        write(entry.getValue(), out);
+      }
+      out.emit(new MappingEndEvent(null, null));
+    } else if (value.isArray()) {
+      out.emit(new SequenceStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+      for (JsonNode item : value) {
+        write(item, out);
+      }
+      out.emit(new SequenceEndEvent(null, null));
+    } else {
+      out.emit(scalar(value.asString("null"), value.isString()));
     }
   }
 
-  public static String text(ObjectNode values) {
-    try {
-      return YAML.writeValueAsString(values);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of values can always be written", e);
-    }
+  private static ScalarEvent scalar(String text, boolean isQuoted) {
+    ScalarStyle style = isQuoted ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN;
+    return new ScalarEvent(null, null, NO_TAG, text, null, null, style);
   }
 }

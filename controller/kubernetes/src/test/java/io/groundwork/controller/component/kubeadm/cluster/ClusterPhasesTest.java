@@ -2,9 +2,6 @@ package io.groundwork.controller.component.kubeadm.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
@@ -21,6 +18,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks how machines become a cluster, and what changes on machines that are its nodes. */
 class ClusterPhasesTest {
@@ -56,11 +56,10 @@ class ClusterPhasesTest {
   }
 
   private static Map<String, JsonNode> documents(String config) throws IOException {
-    YAMLMapper yaml = new YAMLMapper();
-    try (MappingIterator<JsonNode> all = yaml.readerFor(JsonNode.class).readValues(config)) {
-      return all.readAll().stream()
-          .collect(Collectors.toMap(each -> each.get("kind").asText(), Function.identity()));
-    }
+    return JsonMapper.shared()
+        .valueToTree(new Yaml().loadAll(config))
+        .valueStream()
+        .collect(Collectors.toMap(each -> each.get("kind").asString(), Function.identity()));
   }
 
   @Test
@@ -179,7 +178,7 @@ class ClusterPhasesTest {
             documents
                 .get("InitConfiguration")
                 .at("/nodeRegistration/kubeletExtraArgs/fail-swap-on")
-                .asText())
+                .asString(""))
         .isEqualTo("false");
   }
 
@@ -192,7 +191,7 @@ class ClusterPhasesTest {
             documents(member("cp1").config())
                 .get("ClusterConfiguration")
                 .at("/controllerManager/extraArgs/node-cidr-mask-size")
-                .asText())
+                .asString(""))
         .isEqualTo("27");
   }
 
@@ -211,8 +210,8 @@ class ClusterPhasesTest {
     cluster.set("/hosts/w1/kubeadm/taints", "[dedicated=pulsar:NoSchedule]");
     JsonNode node =
         documents(member("w1").config()).get("JoinConfiguration").get("nodeRegistration");
-    assertThat(node.at("/kubeletExtraArgs/node-labels").asText()).isEqualTo("disk=ssd");
-    assertThat(node.at("/taints/0/effect").asText()).isEqualTo("NoSchedule");
+    assertThat(node.at("/kubeletExtraArgs/node-labels").asString("")).isEqualTo("disk=ssd");
+    assertThat(node.at("/taints/0/effect").asString("")).isEqualTo("NoSchedule");
     assertThat(cluster.resources("kubeadm", "cp1"))
         .contains(
             new KubernetesNodeLabels(
@@ -231,9 +230,9 @@ class ClusterPhasesTest {
       Map<String, JsonNode> documents = documents(text);
       assertThat(documents).hasSize(4);
       JsonNode settings = documents.get("ClusterConfiguration");
-      assertThat(settings.get("kubernetesVersion").asText()).isEqualTo("v" + version);
-      assertThat(settings.get("imageRepository").asText()).isEqualTo("registry.k8s.io");
-      assertThat(settings.at("/dns/imageRepository").asText())
+      assertThat(settings.get("kubernetesVersion").asString("")).isEqualTo("v" + version);
+      assertThat(settings.get("imageRepository").asString("")).isEqualTo("registry.k8s.io");
+      assertThat(settings.at("/dns/imageRepository").asString(""))
           .isEqualTo(version.matches("1\\.2[1-4].*") ? "registry.k8s.io/coredns" : "");
       assertThat(settings.at("/controllerManager/extraArgs").isArray())
           .isEqualTo(version.equals("1.37.4"));
@@ -244,7 +243,7 @@ class ClusterPhasesTest {
   void imagesComeFromTheGivenRegistry() throws IOException {
     cluster.set("/components/kubeadm/cluster/image_repository", "registry.example.net/k8s");
     JsonNode settings = documents(member("cp1").config()).get("ClusterConfiguration");
-    assertThat(settings.get("imageRepository").asText()).isEqualTo("registry.example.net/k8s");
+    assertThat(settings.get("imageRepository").asString("")).isEqualTo("registry.example.net/k8s");
     assertThat(cluster.file("/etc/containerd/config.toml", "kubeadm", "w1").content())
         .contains("\"registry.example.net/k8s/pause:3.9\"");
   }

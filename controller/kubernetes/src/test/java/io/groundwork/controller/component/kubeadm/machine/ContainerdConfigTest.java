@@ -2,7 +2,6 @@ package io.groundwork.controller.component.kubeadm.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.Findings;
@@ -14,6 +13,7 @@ import io.groundwork.controller.report.FactsJson;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Checks what becomes of a config.toml that a machine has. */
 class ContainerdConfigTest {
@@ -66,9 +66,14 @@ class ContainerdConfigTest {
             "/plugins/io.containerd.transfer.v1.local")) {
       assertThat(merged.requiredAt(path)).isEqualTo(TomlText.parse(USED).at(path));
     }
-    assertThat(merged.findValuesAsText("SystemdCgroup")).containsExactly("true", "true");
+    assertThat(merged.findValuesAsString("SystemdCgroup")).containsExactly("true", "true");
     assertThat(config(USED).wanted().content()).contains("pause_threshold = 1.0\n");
     assertThat(problems(USED)).isEmpty();
+  }
+
+  @Test
+  void aTableOrAListInPlaceOfASingleValueIsNoSyntaxError() {
+    assertThat(problems("version = [2]\n[grpc.address]\n")).isEmpty();
   }
 
   @Test
@@ -92,7 +97,7 @@ class ContainerdConfigTest {
     JsonNode merged = merged("disabled_plugins = [\"cri\"]\n#root = \"/var\"\n");
     assertThat(merged.get("disabled_plugins")).isEmpty();
     assertThat(merged.get("version").asInt()).isEqualTo(2);
-    assertThat(merged.at(CRI + "/registry/config_path").asText())
+    assertThat(merged.at(CRI + "/registry/config_path").asString(""))
         .isEqualTo("/etc/containerd/certs.d");
   }
 
@@ -100,8 +105,7 @@ class ContainerdConfigTest {
   void version1KeepsItsShortNames() throws IOException {
     JsonNode merged = merged("[plugins.cri]\nsystemd_cgroup = true\nenable_selinux = true\n");
     assertThat(merged.has("version")).isFalse();
-    assertThat(merged.at("/plugins/cri").fieldNames())
-        .toIterable()
+    assertThat(merged.at("/plugins/cri").propertyNames())
         .contains("enable_selinux", "sandbox_image")
         .doesNotContain("systemd_cgroup");
   }
@@ -113,7 +117,7 @@ class ContainerdConfigTest {
             "version = 3\n[plugins.'io.containerd.cri.v1.runtime'.cni]\nbin_dir = ''\nbin_dirs = ['/own']");
     assertThat(merged.findValue("cni"))
         .hasToString("{\"bin_dirs\":[\"/own\",\"/opt/cni/bin\"],\"conf_dir\":\"/etc/cni/net.d\"}");
-    assertThat(merged.findValue("sandbox").asText()).isEqualTo("registry.k8s.io/pause:3.9");
+    assertThat(merged.findValue("sandbox").asString("")).isEqualTo("registry.k8s.io/pause:3.9");
   }
 
   @Test
@@ -178,7 +182,8 @@ class ContainerdConfigTest {
     String found =
         "version = 3\n[plugins.'io.containerd.cri.v1.images'.registry]\n"
             + "config_path = '/etc/containerd/certs.d:/etc/docker/certs.d'";
-    assertThat(merged(found).findValuesAsText("config_path")).containsOnly(ImageSupply.REGISTRIES);
+    assertThat(merged(found).findValuesAsString("config_path"))
+        .containsOnly(ImageSupply.REGISTRIES);
   }
 
   @Test

@@ -57,8 +57,9 @@ class RegistriesTest {
             TomlText.parse(
                 "'registry-1.docker.io'.auth = {username = 'u', password = 'hun\"ter2'}"));
     assertThat(
-            TomlText.parse(file("certs.d/docker.io/hosts.toml").content()).get("host").fieldNames())
-        .toIterable()
+            TomlText.parse(file("certs.d/docker.io/hosts.toml").content())
+                .get("host")
+                .propertyNames())
         .containsExactly("http://m.test:5000/v2", "https://registry-1.docker.io/v2");
     assertThat(problems()).isEmpty();
     assertThat(node.queries(RegistryLogin.class))
