@@ -97,7 +97,9 @@ public final class SecretPrograms {
       process = new ProcessBuilder(words).directory(call.directory().toFile()).start();
     } catch (IOException | InvalidPathException e) {
       String why = Objects.requireNonNullElse(e.getCause(), e).getMessage();
-      return failed("cannot be started: " + String.valueOf(why).replaceFirst("^error=\\d+, ", ""));
+      String plain =
+          String.valueOf(why).replaceFirst("^Exec failed, error: \\d+ \\((.*)\\) *$", "$1");
+      return failed("cannot be started: " + plain);
     }
     try {
       process.getOutputStream().close();

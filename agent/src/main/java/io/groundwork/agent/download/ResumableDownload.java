@@ -117,6 +117,11 @@ public final class ResumableDownload {
         receivedBytes += n;
         downloadListener.onProgress(name, receivedBytes, totalBytes);
       }
+    } catch (IOException e) {
+      // Java 17 ends such a stream without an error.
+      if (totalBytes < 0 || !"Premature EOF".equals(e.getMessage())) {
+        throw e;
+      }
     }
     if (totalBytes < 0) {
       downloadListener.onProgress(name, receivedBytes, receivedBytes);

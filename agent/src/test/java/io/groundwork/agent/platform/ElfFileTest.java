@@ -18,7 +18,7 @@ class ElfFileTest {
   void theRequiredVersionIsTheOneThatReadelfShows() throws Exception {
     String need = ElfFile.read(JAVA).glibc().orElseThrow();
 
-    assertThat(need).matches("2\\.\\d+");
+    assertThat(need).matches("2(\\.\\d+)+");
     assertThat(new String(Files.readAllBytes(JAVA), java.nio.charset.StandardCharsets.ISO_8859_1))
         .contains("GLIBC_" + need + "\0");
   }

@@ -186,23 +186,11 @@ class HostRuntimesTest {
   }
 
   @Test
-  void anOwnJdkWithoutJmodsNamesThePackageAndGivesWayToTheInventorys() throws IOException {
-    Platform platform = checkoutWithoutJmods("17.0.9");
-
-    assertThat(refusal(platform).why()).contains("own-jdk has no jmods");
-    assertThat(refusal(platform).nextStep()).contains("java-17-openjdk-jmods", "runtime_jdk");
-
-    jdk("node1", "fitting");
-    assertThat(chosen("node1", platform)).isEqualTo("fitting");
-    assertThat(directory.resolve("own-jdk/attempts")).doesNotExist();
-  }
-
-  @Test
   void aJlinkThatFailsIsTriedOnceAndTheNextJdkIsTaken() throws IOException {
-    Platform platform = checkoutWithoutJmods("25");
+    Platform platform = checkoutWithoutJmods();
 
     assertThat(refusal(platform).why()).contains("cannot be linked", "no packaged modules");
-    assertThat(refusal(platform).nextStep()).contains("java-25-openjdk-jmods");
+    assertThat(refusal(platform).nextStep()).contains("java-25-openjdk-jmods", "runtime_jdk");
 
     jdk("node1", "fitting");
     assertThat(chosen("node1", platform)).isEqualTo("fitting");
@@ -210,11 +198,11 @@ class HostRuntimesTest {
   }
 
   /** Replaces the release's runtime with an installed JDK, and returns a platform that it fits. */
-  private Platform checkoutWithoutJmods(String version) throws IOException {
+  private Platform checkoutWithoutJmods() throws IOException {
     RuntimeImage.delete(directory.resolve("agent/runtime"));
     Path home = directory.resolve("own-jdk");
     Path bin = Files.createDirectories(home.resolve("bin"));
-    Files.writeString(home.resolve("release"), "JAVA_VERSION=" + version);
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=25");
     Files.copy(Path.of("/bin/true"), bin.resolve("java"));
     Files.writeString(
         bin.resolve("jlink"), "#!/bin/sh\necho no packaged modules | tee -a attempts; exit 1");

@@ -185,19 +185,11 @@ public final class HostRuntimes implements RuntimeProvider {
     }
     try {
       RuntimeJdk jdk = RuntimeJdk.at(ownJdk);
-      return own(jdk.version(), JdkPrograms.requirements(ownJdk), () -> linkOwn(jdk));
+      return own(jdk.version(), JdkPrograms.requirements(ownJdk), () -> cache.of(ownJdk));
     } catch (IOException e) {
       throw new RuntimeBuildException(
           ownJdk + " cannot be read: " + e, "Run Groundwork with a complete JDK (25 or later).");
     }
-  }
-
-  /** An installed JDK is never copied like an archive, because its links may point into /etc. */
-  private AgentRuntime linkOwn(RuntimeJdk jdk) {
-    if (jdk.lacksModules() && ownRuntime() == null) {
-      throw LinkException.withoutModules(jdk);
-    }
-    return cache.of(ownJdk);
   }
 
   private static Candidate own(

@@ -10,10 +10,6 @@ final class LinkException extends RuntimeBuildException {
     super(why, nextStep);
   }
 
-  static LinkException withoutModules(RuntimeJdk jdk) {
-    return new LinkException(jdk.home() + " has no jmods", installModules(jdk));
-  }
-
   static LinkException of(RuntimeJdk jdk, RuntimeBuildException jlink) {
     return new LinkException(jlink.why(), jdk.hasJmods() ? jlink.nextStep() : installModules(jdk));
   }

@@ -107,14 +107,14 @@ class GermanLocaleTest {
         requireControllerRefuses(host);
         try (ForkedAgent agent = new ForkedAgent(temp.resolve("german"));
             Session session = agent.open()) {
-          assertThat(errorBelowAFile(session, temp)).contains("Ist kein Verzeichnis");
+          assertThat(errorOfALongName(session, temp)).contains("Der Dateiname ist zu lang");
           requireAgentRefuses(session, host, port);
         }
         try (ForkedAgent agent = ScriptedAgent.start(temp.resolve("host"));
             Session session = agent.open()) {
-          assertThat(errorBelowAFile(session, temp))
+          assertThat(errorOfALongName(session, temp))
               .as("an agent that the script has started")
-              .isNull();
+              .contains("File name too long");
           requireAgentRefuses(session, host, port);
         }
       }
@@ -149,9 +149,9 @@ class GermanLocaleTest {
           .contains("a machine is running at this address");
     }
 
-    /** Only the system's text says that such a path is absent, so the agent needs it in English. */
-    private static String errorBelowAFile(Session session, Path temp) {
-      return session.observe(List.of(new Link(temp + "/output/link", "/"))).get(0).error();
+    /** Only the system's text tells most errors apart, so the agent needs it in English. */
+    private static String errorOfALongName(Session session, Path temp) {
+      return session.observe(List.of(new Link(temp + "/" + "x".repeat(300), "/"))).get(0).error();
     }
   }
 }

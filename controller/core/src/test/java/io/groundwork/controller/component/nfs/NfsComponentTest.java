@@ -158,9 +158,9 @@ class NfsComponentTest {
         "/proc | /proc belongs to the system and cannot be exported",
         "/boot | /boot belongs to the system and cannot be exported",
         "/var | /var is a system directory and cannot be exported",
-        "srv/x | 'srv/x' cannot be exported",
-        "/srv/a#b | '/srv/a#b' cannot be exported",
-        "/srv/../etc | '/srv/../etc' cannot be exported",
+        "srv/x | '''srv/x'' cannot be exported'",
+        "/srv/a#b | '''/srv/a#b'' cannot be exported'",
+        "/srv/../etc | '''/srv/../etc'' cannot be exported'",
       })
   void invalidExportPathsAreRefused(String path, String message) {
     export("{path: " + path + ", clients: {10.77.0.0/24: [rw]}}");

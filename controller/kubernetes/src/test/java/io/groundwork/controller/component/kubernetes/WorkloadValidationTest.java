@@ -57,8 +57,8 @@ class WorkloadValidationTest {
           kubernetes-kafka/version | 4.9.0 | version 4.9.0 is not supported
           kubernetes-kafka/version | 3.9.2 | Kafka 3.9.2 needs ZooKeeper
           kafka-console/password | {a}b | the console gives the braces in this password a meaning
-          kubernetes-kafka/image | Kafka latest | 'Kafka latest' is not a valid image
-          kubernetes-kafka/namespace | My_Kafka | 'My_Kafka' is not a valid namespace
+          kubernetes-kafka/image | Kafka latest | '''Kafka latest'' is not a valid image'
+          kubernetes-kafka/namespace | My_Kafka | '''My_Kafka'' is not a valid namespace'
           kubernetes-kafka/heap | 64m | heap 64m is too small for the log cleaner's buffer of 128m
           kubernetes-kafka/controllers | 2 | 2 of 3 brokers cannot be controllers
           kubernetes-kafka/controllers | 5 | 5 of 3 brokers cannot be controllers
@@ -66,10 +66,10 @@ class WorkloadValidationTest {
           kubernetes-kafka/node_port | 9092 | ports 9092 to 9094 cannot be opened on the nodes
           kubernetes-kafka/node_port | 32766 | ports 32766 to 32768 cannot be opened on the nodes
           kubernetes-kafka/zookeeper | zk:2181 | Kafka 4.4.0 does not use ZooKeeper
-          kubernetes-kafka/storage_class | Fast Disks | 'Fast Disks' is not a valid storage class
+          kubernetes-kafka/storage_class | Fast Disks | '''Fast Disks'' is not a valid storage class'
           kubernetes-kafka/size | 60Gi | 3 replicas need a volume of 60Gi each, but kafka-local has 0 for them
           kafka-console/node_port | 8080 | port 8080 cannot be opened on the nodes
-          kafka-console/brokers | kafka | 'kafka' is not a list of brokers
+          kafka-console/brokers | kafka | '''kafka'' is not a list of brokers'
           """)
   void anInvalidSettingIsReported(String setting, String value, String message) {
     cluster.set("/components/" + setting, "\"" + value + "\"");

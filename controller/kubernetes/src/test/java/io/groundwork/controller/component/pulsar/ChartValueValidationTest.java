@@ -48,7 +48,7 @@ class ChartValueValidationTest {
           auth.authentication.enabled: false | helm ignores the key auth.authentication.enabled
           broker: {resources.requests.cpu: 1} | helm ignores the key resources.requests.cpu
           broker: {configData: {a: [b, c]}} | broker.configData.a: expected a single value
-          broker: {configData: {tlsKeyStorePassword: x}} | 'tlsKeyStorePassword' is a secret
+          broker: {configData: {tlsKeyStorePassword: x}} | '''tlsKeyStorePassword'' is a secret'
           extraDeploy: {kind: Service} | extraDeploy: expected a list
           proxy: {replicaCount: 0} | proxy needs at least one pod
           zookeeper: {replicaCount: 2} | ZooKeeper with 2 members survives no more failures

@@ -70,14 +70,14 @@ class JvmOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-Xmx2g, '-Xmx2g' sets the heap",
-    "Xss1m, 'Xss1m' is not a JVM option",
+    "-Xmx2g, '''-Xmx2g'' sets the heap'",
+    "Xss1m, '''Xss1m'' is not a JVM option'",
     "-Xss1m -Da=b, Java does not start if more follows '-Xss1m' in the same item",
     "-Dcom.sun.management.jmxremote.port=9010 -Da=b, Java does not start if more follows"
         + " '-Dcom.sun.management.jmxremote.port=9010' in the same item",
     "--add-opens java.base/java.io=ALL-UNNAMED, Java does not start with '--add-opens' and a space",
     "export KAFKA_OPTS=-Da=b, '''export KAFKA_OPTS=…'' is a line of a shell, not a JVM option'",
-    "-jar, '-jar' is not supported",
+    "-jar, '''-jar'' is not supported'",
     "-Djavax.net.ssl.keyStorePassword=x, 'a JVM option contains a secret, which every user of the"
         + " machine could read'",
   })
