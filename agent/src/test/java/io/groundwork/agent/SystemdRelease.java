@@ -22,12 +22,14 @@ public enum SystemdRelease {
           """
           Id LoadState ActiveState SubState FragmentPath SourcePath DropInPaths UnitFileState
           NeedDaemonReload Transient RequiredBy BoundBy ConsistsOf WantedBy TriggeredBy
-          InactiveEnterTimestamp InactiveEnterTimestampMonotonic""");
+          InactiveEnterTimestamp InactiveEnterTimestampMonotonic\
+          """);
   private static final Set<String> OF_SERVICES =
       words(
           """
           MainPID Type Restart ExecStart ExecStop Environment Result ExecMainCode ExecMainStatus
-          ControlGroup PrivateTmp""");
+          ControlGroup PrivateTmp\
+          """);
   private static final Set<String> AFTER_219 = words("UpheldBy NRestarts");
 
   private static Set<String> words(String text) {

@@ -301,12 +301,11 @@ final class KafkaHandlers {
     List<AlterConfigOp> operations = new ArrayList<>();
     for (String listener : query.listeners()) {
       Map.of("ssl.keystore.location", query.key(), "ssl.truststore.location", query.trusted())
-          .forEach(
-              (setting, file) ->
-                  operations.add(
-                      new AlterConfigOp(
-                          new ConfigEntry("listener.name." + listener + "." + setting, file),
-                          AlterConfigOp.OpType.SET)));
+          .forEach((setting, file) ->
+              operations.add(
+                  new AlterConfigOp(
+                      new ConfigEntry("listener.name." + listener + "." + setting, file),
+                      AlterConfigOp.OpType.SET)));
     }
     operations.removeIf(operation -> operation.configEntry().value().isEmpty());
     ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "" + query.node());
@@ -328,10 +327,8 @@ final class KafkaHandlers {
     List<AlterConfigOp> changes =
         present.values().stream()
             .flatMap(loggers -> loggers.entries().stream())
-            .map(
-                each ->
-                    new ConfigEntry(
-                        each.name(), KafkaLogLevels.inherited(query.levels(), each.name())))
+            .map(each ->
+                new ConfigEntry(each.name(), KafkaLogLevels.inherited(query.levels(), each.name())))
             .filter(each -> each.value() != null)
             .map(each -> new AlterConfigOp(each, AlterConfigOp.OpType.SET))
             .toList();

@@ -341,14 +341,13 @@ public final class FakeAdmin {
   }
 
   private Object alter(Map<?, ?> operations) {
-    operations.forEach(
-        (resource, each) -> {
-          for (Object operation : (Collection<?>) each) {
-            ConfigEntry entry = ((AlterConfigOp) operation).configEntry();
-            changes.add("set " + entry.name() + "=" + entry.value());
-            onAltered.accept((ConfigResource) resource, entry);
-          }
-        });
+    operations.forEach((resource, each) -> {
+      for (Object operation : (Collection<?>) each) {
+        ConfigEntry entry = ((AlterConfigOp) operation).configEntry();
+        changes.add("set " + entry.name() + "=" + entry.value());
+        onAltered.accept((ConfigResource) resource, entry);
+      }
+    });
     return create(AlterConfigsResult.class, Map.of());
   }
 
@@ -362,11 +361,10 @@ public final class FakeAdmin {
                   new InvalidUpdateVersionException("Broker 2 does not support this feature."))));
     }
     new TreeMap<>(updates)
-        .forEach(
-            (name, update) -> {
-              FeatureUpdate to = (FeatureUpdate) update;
-              changes.add(to.upgradeType() + " " + name + " to " + to.maxVersionLevel());
-            });
+        .forEach((name, update) -> {
+          FeatureUpdate to = (FeatureUpdate) update;
+          changes.add(to.upgradeType() + " " + name + " to " + to.maxVersionLevel());
+        });
     afterFeatures.run();
     return create(UpdateFeaturesResult.class, Map.of());
   }

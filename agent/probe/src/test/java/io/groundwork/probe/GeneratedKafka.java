@@ -272,13 +272,12 @@ public final class GeneratedKafka {
 
   private List<GroupListing> groupListings() {
     return groups.keySet().stream()
-        .map(
-            name ->
-                new GroupListing(
-                    name,
-                    Optional.of(types.getOrDefault(name, GroupType.CLASSIC)),
-                    types.getOrDefault(name, GroupType.CONSUMER).name().toLowerCase(Locale.ROOT),
-                    Optional.of(state(name))))
+        .map(name ->
+            new GroupListing(
+                name,
+                Optional.of(types.getOrDefault(name, GroupType.CLASSIC)),
+                types.getOrDefault(name, GroupType.CONSUMER).name().toLowerCase(Locale.ROOT),
+                Optional.of(state(name))))
         .toList();
   }
 
@@ -294,9 +293,8 @@ public final class GeneratedKafka {
       groups
           .getOrDefault(group, Map::of)
           .get()
-          .forEach(
-              (partition, offset) ->
-                  offsets.put(partition, new OffsetAndMetadata(offset, committedEpoch, "")));
+          .forEach((partition, offset) ->
+              offsets.put(partition, new OffsetAndMetadata(offset, committedEpoch, "")));
       answers.put(
           CoordinatorKey.byGroupId(group),
           withoutCoordinator.contains(group)
@@ -314,19 +312,18 @@ public final class GeneratedKafka {
     Optional<?> none = Optional.empty();
     List<MemberDescription> all =
         Stream.ofNullable(members.get(name))
-            .map(
-                own ->
-                    FakeAdmin.create(
-                        MemberDescription.class,
-                        "m",
-                        none,
-                        none,
-                        "c",
-                        "h",
-                        new MemberAssignment(own),
-                        none,
-                        none,
-                        none))
+            .map(own ->
+                FakeAdmin.create(
+                    MemberDescription.class,
+                    "m",
+                    none,
+                    none,
+                    "c",
+                    "h",
+                    new MemberAssignment(own),
+                    none,
+                    none,
+                    none))
             .toList();
     return done(
         FakeAdmin.create(

@@ -45,13 +45,10 @@ final class NewerGroups {
       groups
           .get((String) name)
           .get()
-          .forEach(
-              (partition, offset) ->
-                  offsets.put(
-                      partition,
-                      offset < 0
-                          ? null
-                          : new SharePartitionOffsetInfo(offset, Optional.empty(), lag)));
+          .forEach((partition, offset) ->
+              offsets.put(
+                  partition,
+                  offset < 0 ? null : new SharePartitionOffsetInfo(offset, Optional.empty(), lag)));
       answers.put(CoordinatorKey.byGroupId((String) name), FakeAdmin.done(offsets));
     }
     return FakeAdmin.create(ListShareGroupOffsetsResult.class, answers);

@@ -50,14 +50,12 @@ final class IncomingConnections {
       }
     }
     List<Client> clients = new ArrayList<>();
-    counts.forEach(
-        (port, byAddress) ->
-            byAddress.forEach(
-                (address, count) -> {
-                  if (clients.size() < MOST) {
-                    clients.add(new Client(port, address, count));
-                  }
-                }));
+    counts.forEach((port, byAddress) ->
+        byAddress.forEach((address, count) -> {
+          if (clients.size() < MOST) {
+            clients.add(new Client(port, address, count));
+          }
+        }));
     return clients;
   }
 

@@ -34,11 +34,10 @@ final class NameLookups {
     Pending(String name, Callable<List<String>> ask) {
       this.name = name;
       this.task =
-          new FutureTask<>(
-              () -> {
-                List<String> answer = ask.call();
-                return new Lookup(name, answer, millis(), true);
-              });
+          new FutureTask<>(() -> {
+            List<String> answer = ask.call();
+            return new Lookup(name, answer, millis(), true);
+          });
       DaemonThreads.start("lookup " + name, task);
     }
 

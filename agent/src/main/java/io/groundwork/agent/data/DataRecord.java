@@ -115,9 +115,8 @@ public record DataRecord(List<RecordedDirectory> entries, List<String> filled) {
   public DataRecord withUnused(Collection<String> paths) {
     return new DataRecord(
         entries.stream()
-            .filter(
-                each ->
-                    !paths.contains(each.path()) || !each.directory().kind().isRestoredByRebuild())
+            .filter(each ->
+                !paths.contains(each.path()) || !each.directory().kind().isRestoredByRebuild())
             .map(each -> paths.contains(each.path()) ? each.unused() : each)
             .toList(),
         filled);
@@ -129,11 +128,8 @@ public record DataRecord(List<RecordedDirectory> entries, List<String> filled) {
         entries,
         entries.stream()
             .map(RecordedDirectory::path)
-            .filter(
-                path ->
-                    seen.containsKey(path)
-                        ? seen.get(path) == Content.FILLED
-                        : filled.contains(path))
+            .filter(path ->
+                seen.containsKey(path) ? seen.get(path) == Content.FILLED : filled.contains(path))
             .toList());
   }
 

@@ -59,17 +59,15 @@ public sealed interface FactRequest<A> {
       Map<String, FactAnswer> selected = new TreeMap<>();
       whole
           .byPath()
-          .forEach(
-              (name, file) -> {
-                if (file instanceof Fact.FileText found) {
-                  String text = found.text().replaceAll("(?m)^\\s*[#;].*", "");
-                  Stream<String> matches =
-                      Pattern.compile(pattern).matcher(text).results().map(MatchResult::group);
-                  selected.put(
-                      name,
-                      new Fact.FileText(found.file(), matches.collect(Collectors.joining("\n"))));
-                }
-              });
+          .forEach((name, file) -> {
+            if (file instanceof Fact.FileText found) {
+              String text = found.text().replaceAll("(?m)^\\s*[#;].*", "");
+              Stream<String> matches =
+                  Pattern.compile(pattern).matcher(text).results().map(MatchResult::group);
+              selected.put(
+                  name, new Fact.FileText(found.file(), matches.collect(Collectors.joining("\n"))));
+            }
+          });
       return new Fact.DirectoryTexts(selected);
     }
   }

@@ -160,16 +160,15 @@ public record Facts(
    */
   public List<UnreadablePath> unreadable() {
     Map<String, UnreadablePath> all = new TreeMap<>();
-    answers.forEach(
-        (request, answer) -> {
-          if (answer instanceof UnreadablePath path) {
-            all.put(path.path(), path);
-          } else if (answer instanceof FactAnswer.TooLarge
-              && request instanceof FactRequest.OfPath<?> file
-              && request instanceof FactRequest.OfText) {
-            all.put(file.path(), UnreadablePath.tooLarge(file.path()));
-          }
-        });
+    answers.forEach((request, answer) -> {
+      if (answer instanceof UnreadablePath path) {
+        all.put(path.path(), path);
+      } else if (answer instanceof FactAnswer.TooLarge
+          && request instanceof FactRequest.OfPath<?> file
+          && request instanceof FactRequest.OfText) {
+        all.put(file.path(), UnreadablePath.tooLarge(file.path()));
+      }
+    });
     return List.copyOf(all.values());
   }
 

@@ -68,12 +68,11 @@ final class Mounts {
         }
       }
     }
-    fields.forEach(
-        (path, words) -> {
-          if (isLocal(words)) {
-            local.add(path);
-          }
-        });
+    fields.forEach((path, words) -> {
+      if (isLocal(words)) {
+        local.add(path);
+      }
+    });
   }
 
   /** Any file system on a disk counts, except the read-only images of snaps and the like. */

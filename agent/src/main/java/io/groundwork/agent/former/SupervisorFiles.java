@@ -49,12 +49,11 @@ record SupervisorFiles(List<Section> sections) {
       String patterns =
           VARIABLE
               .matcher(include.values().getOrDefault("files", ""))
-              .replaceAll(
-                  variable ->
-                      Matcher.quoteReplacement(
-                          variable.group(1).equals("here")
-                              ? here
-                              : environment.getOrDefault(variable.group(1).substring(4), "")));
+              .replaceAll(variable ->
+                  Matcher.quoteReplacement(
+                      variable.group(1).equals("here")
+                          ? here
+                          : environment.getOrDefault(variable.group(1).substring(4), "")));
       for (String pattern : patterns.split("\\s+", -1)) {
         for (String path : expand(files, Path.of(here).resolve(pattern))) {
           included.add(files.real(path));

@@ -50,9 +50,8 @@ public record NamePatterns(List<String> all) {
   /** Returns regular expressions, separated by commas, as MirrorMaker reads them. */
   public String regularExpressions() {
     return all.stream()
-        .map(
-            pattern ->
-                stem(pattern).replaceAll("[^\\w-]", "\\\\$0") + (isPrefix(pattern) ? ".*" : ""))
+        .map(pattern ->
+            stem(pattern).replaceAll("[^\\w-]", "\\\\$0") + (isPrefix(pattern) ? ".*" : ""))
         .collect(Collectors.joining(","));
   }
 

@@ -65,10 +65,9 @@ public record ConfigurationLine(String file, int number, String text) {
   /** Returns a shell command that turns lines into comments. */
   public static String commentOut(List<ConfigurationLine> lines) {
     return lines.stream()
-        .map(
-            each ->
-                "sed -i --follow-symlinks '%ds/^/# /' '%s'"
-                    .formatted(each.number, each.file.replace("'", "'\\''")))
+        .map(each ->
+            "sed -i --follow-symlinks '%ds/^/# /' '%s'"
+                .formatted(each.number, each.file.replace("'", "'\\''")))
         .collect(Collectors.joining(" && "));
   }
 }

@@ -80,19 +80,17 @@ final class FirewallDetector {
                 commands.run(LIMIT, List.of("firewall-cmd", "--permanent", "--list-all-zones"))));
     Map<String, List<String>> activeRules = new TreeMap<>();
     Map<String, List<String>> permanentRules = new TreeMap<>();
-    activeZones.forEach(
-        (name, zone) -> {
-          if ((zone.inUse() || name.equals(defaultZone)) && !zone.open()) {
-            activeRules.put(name, zone.rules());
-            permanentRules.put(name, permanentZones.getOrDefault(name, FirewallZone.EMPTY).rules());
-          }
-        });
-    permanentZones.forEach(
-        (name, zone) -> {
-          if (zone.inUse() && !zone.open()) {
-            permanentRules.put(name, zone.rules());
-          }
-        });
+    activeZones.forEach((name, zone) -> {
+      if ((zone.inUse() || name.equals(defaultZone)) && !zone.open()) {
+        activeRules.put(name, zone.rules());
+        permanentRules.put(name, permanentZones.getOrDefault(name, FirewallZone.EMPTY).rules());
+      }
+    });
+    permanentZones.forEach((name, zone) -> {
+      if (zone.inUse() && !zone.open()) {
+        permanentRules.put(name, zone.rules());
+      }
+    });
     return new FirewallState(FirewallState.FIREWALLD, "", activeRules, permanentRules);
   }
 

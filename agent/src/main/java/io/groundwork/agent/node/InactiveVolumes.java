@@ -47,12 +47,11 @@ record InactiveVolumes(CommandRunner commands, Collection<String> mapped) {
                 device, DiskContent.INACTIVE, row.group(2), "", List.of(), List.of(), List.of()));
       }
     }
-    physical.forEach(
-        (volume, id) -> {
-          if (rows.stream().noneMatch(row -> id.startsWith(prefix(row.group(1))))) {
-            found.add(volume);
-          }
-        });
+    physical.forEach((volume, id) -> {
+      if (rows.stream().noneMatch(row -> id.startsWith(prefix(row.group(1))))) {
+        found.add(volume);
+      }
+    });
     return found;
   }
 

@@ -66,10 +66,9 @@ public final class RpmHolds {
             .matcher(text)
             .results()
             .map(section -> section.group(1))
-            .filter(
-                id ->
-                    patterns(text, id).stream()
-                        .anyMatch(p -> names.stream().anyMatch(name -> matches(p, name))))
+            .filter(id ->
+                patterns(text, id).stream()
+                    .anyMatch(p -> names.stream().anyMatch(name -> matches(p, name))))
             .forEach(repositories::add);
       }
     }

@@ -83,10 +83,8 @@ public final class PartitionCounter {
   /** Returns the counts. */
   public List<PartitionCount> counts() {
     List<PartitionCount> tallies = new ArrayList<>();
-    counts.forEach(
-        (partitionHealth, c) ->
-            tallies.add(
-                new PartitionCount(partitionHealth, c.partitions, c.topics, c.names, c.first)));
+    counts.forEach((partitionHealth, c) ->
+        tallies.add(new PartitionCount(partitionHealth, c.partitions, c.topics, c.names, c.first)));
     return tallies;
   }
 }

@@ -57,9 +57,8 @@ public record ServerList(Map<Integer, String> members) {
   public String format() {
     StringBuilder words = new StringBuilder();
     new TreeMap<>(members)
-        .forEach(
-            (id, at) ->
-                words.append(words.length() == 0 ? "" : ", ").append(id).append('=').append(at));
+        .forEach((id, at) ->
+            words.append(words.length() == 0 ? "" : ", ").append(id).append('=').append(at));
     return words.toString();
   }
 }

@@ -100,15 +100,14 @@ public record Firewall(List<String> openings, boolean kept) implements Resource 
     Map<String, Changes> changes = new TreeMap<>();
     if (!zones.isEmpty()) {
       List<String> ours = OwnedFirewallRules.all(node);
-      zones.forEach(
-          (zone, rules) -> {
-            List<String> missing = wanted.stream().filter(r -> !rules.contains(r)).toList();
-            List<String> surplus =
-                rules.stream()
-                    .filter(r -> !wanted.contains(r) && ours.contains(zone + " " + r))
-                    .toList();
-            changes.put(zone, new Changes(missing, surplus));
-          });
+      zones.forEach((zone, rules) -> {
+        List<String> missing = wanted.stream().filter(r -> !rules.contains(r)).toList();
+        List<String> surplus =
+            rules.stream()
+                .filter(r -> !wanted.contains(r) && ours.contains(zone + " " + r))
+                .toList();
+        changes.put(zone, new Changes(missing, surplus));
+      });
     }
     return changes;
   }
@@ -120,15 +119,14 @@ public record Firewall(List<String> openings, boolean kept) implements Resource 
     List<List<String>> undo = new ArrayList<>();
     List<String> added = new ArrayList<>();
     List<String> removed = new ArrayList<>();
-    changes.forEach(
-        (zone, of) -> {
-          of.missing().forEach(r -> added.add(zone + " " + r));
-          of.surplus().forEach(r -> removed.add(zone + " " + r));
-          command(apply, zone, "--add-rich-rule=", of.missing());
-          command(apply, zone, "--remove-rich-rule=", of.surplus());
-          command(undo, zone, "--remove-rich-rule=", of.missing());
-          command(undo, zone, "--add-rich-rule=", of.surplus());
-        });
+    changes.forEach((zone, of) -> {
+      of.missing().forEach(r -> added.add(zone + " " + r));
+      of.surplus().forEach(r -> removed.add(zone + " " + r));
+      command(apply, zone, "--add-rich-rule=", of.missing());
+      command(apply, zone, "--remove-rich-rule=", of.surplus());
+      command(undo, zone, "--remove-rich-rule=", of.missing());
+      command(undo, zone, "--add-rich-rule=", of.surplus());
+    });
     OwnedFirewallRules record = OwnedFirewallRules.of(node, kept);
     record.write(node, added, List.of());
     if (!kept) {

@@ -91,12 +91,11 @@ public record FoundRecord(Map<String, Entry> entries) {
     states.forEach((name, state) -> all.put(name, new Entry(state, List.of(owners))));
     all.values().removeIf(entry -> entry.state() == State.UNKNOWN);
     StringBuilder text = new StringBuilder(RecordKind.FOUND.text("what install found.", List.of()));
-    all.forEach(
-        (name, entry) -> {
-          text.append(name).append('\t').append(entry.state());
-          entry.owners().forEach(owner -> text.append('\t').append(owner));
-          text.append('\n');
-        });
+    all.forEach((name, entry) -> {
+      text.append(name).append('\t').append(entry.state());
+      entry.owners().forEach(owner -> text.append('\t').append(owner));
+      text.append('\n');
+    });
     RecordStore.write(node, PATH, text.toString());
   }
 }

@@ -71,10 +71,9 @@ public record HelmChart(
     // A saved plan must not be applied with another chart or other values.
     return new Drift(
         compare(node).differences().stream()
-            .map(
-                each ->
-                    each.comparedBy(
-                        each.couldNotBeRead() ? "" : each.seen(), chart.digest(), values.digest()))
+            .map(each ->
+                each.comparedBy(
+                    each.couldNotBeRead() ? "" : each.seen(), chart.digest(), values.digest()))
             .toList());
   }
 

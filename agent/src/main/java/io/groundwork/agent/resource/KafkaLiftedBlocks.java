@@ -43,11 +43,10 @@ public record KafkaLiftedBlocks(String unit, String brokers, List<String> names)
     if (blocks.isAnswered()) {
       blocks.answer().all().stream()
           .filter(block -> names.contains(block.name()))
-          .forEach(
-              block ->
-                  drift.add(
-                      Difference.described(
-                          block.name(), "denies %s", LIFTED, NameSample.of(block.topics().all()))));
+          .forEach(block ->
+              drift.add(
+                  Difference.described(
+                      block.name(), "denies %s", LIFTED, NameSample.of(block.topics().all()))));
     } else {
       names.forEach(name -> drift.add(KafkaResource.unanswered(name, LIFTED)));
     }

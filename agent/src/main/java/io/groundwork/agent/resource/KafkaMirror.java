@@ -157,13 +157,12 @@ public record KafkaMirror(String unit, List<RestEndpoint> ports, MirrorRoute rou
     Map<String, String> ids = new TreeMap<>(stored == null ? Map.of() : stored.topicIds());
     source
         .topicIds()
-        .forEach(
-            (topic, id) -> {
-              if (ids.size() < MirrorRecord.MOST_TOPIC_IDS
-                  && (stored == null || !stored.topics().matches(topic))) {
-                ids.put(topic, id);
-              }
-            });
+        .forEach((topic, id) -> {
+          if (ids.size() < MirrorRecord.MOST_TOPIC_IDS
+              && (stored == null || !stored.topics().matches(topic))) {
+            ids.put(topic, id);
+          }
+        });
     return ids;
   }
 }

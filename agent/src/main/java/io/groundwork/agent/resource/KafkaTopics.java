@@ -156,13 +156,12 @@ public record KafkaTopics(
     }
     change
         .settings()
-        .forEach(
-            (name, value) ->
-                all.add(
-                    new Difference(
-                        change.name() + " " + TopicWords.key(name),
-                        seen(state, name),
-                        TopicWords.value(name, value))));
+        .forEach((name, value) ->
+            all.add(
+                new Difference(
+                    change.name() + " " + TopicWords.key(name),
+                    seen(state, name),
+                    TopicWords.value(name, value))));
     return all;
   }
 

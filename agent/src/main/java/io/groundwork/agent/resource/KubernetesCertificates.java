@@ -50,11 +50,10 @@ public record KubernetesCertificates(int days) implements Resource {
       if (node.stat(file.path()) != null) {
         file.expiry(new String(node.read(file.path(), LONGEST), StandardCharsets.UTF_8))
             .filter(due::isAfter)
-            .ifPresent(
-                end ->
-                    drift.add(
-                        Difference.described(
-                            file.name(), "valid until %s", "valid for over %2$s days", end, days)));
+            .ifPresent(end ->
+                drift.add(
+                    Difference.described(
+                        file.name(), "valid until %s", "valid for over %2$s days", end, days)));
       }
     }
     if (node.stat(STARTED) != null) {

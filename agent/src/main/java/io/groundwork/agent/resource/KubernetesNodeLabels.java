@@ -111,9 +111,8 @@ public record KubernetesNodeLabels(
       Map<String, String> presentLabels, SortedSet<String> presentTaints, String recorded) {
     Drift.Collector drift = new Drift.Collector();
     new TreeMap<>(labels)
-        .forEach(
-            (key, value) ->
-                drift.compare(LABEL + key, label(presentLabels, key), key + "=" + value));
+        .forEach((key, value) ->
+            drift.compare(LABEL + key, label(presentLabels, key), key + "=" + value));
     for (String taint : taints) {
       if (!isLifted(taint)) {
         drift.compare(TAINT, presentTaints.contains(taint.replace("=:", ":")) ? taint : "", taint);

@@ -27,11 +27,10 @@ public record NamedPorts(List<Integer> ports, boolean isNameCorrected) {
   public Optional<Listener> onLoopback(List<Listener> listeners) {
     return listeners.stream()
         .filter(each -> ports.contains(each.port()))
-        .filter(
-            each ->
-                listeners.stream()
-                    .filter(other -> other.port() == each.port())
-                    .allMatch(other -> HostsFile.isLoopback(other.address())))
+        .filter(each ->
+            listeners.stream()
+                .filter(other -> other.port() == each.port())
+                .allMatch(other -> HostsFile.isLoopback(other.address())))
         .findFirst();
   }
 

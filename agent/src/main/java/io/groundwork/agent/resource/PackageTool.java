@@ -73,12 +73,11 @@ interface PackageTool {
       List<Wanted> packages, Map<String, List<String>> versions, String failures) {
     StringBuilder text =
         new StringBuilder("no repository of this node has ").append(Wanted.describe(packages));
-    versions.forEach(
-        (name, all) ->
-            text.append("; available versions of ")
-                .append(name)
-                .append(": ")
-                .append(String.join(", ", new TreeSet<>(all))));
+    versions.forEach((name, all) ->
+        text.append("; available versions of ")
+            .append(name)
+            .append(": ")
+            .append(String.join(", ", new TreeSet<>(all))));
     return new PackageOffer(
         Map.of(),
         packages.stream().map(Wanted::name).toList(),

@@ -287,10 +287,8 @@ public record Packages(String owner, List<Wanted> wanted) implements Resource {
       packages.retained().forEach((name, why) -> left.add("package " + name + " (" + why + ")"));
       record
           .formerVersions()
-          .forEach(
-              w ->
-                  left.add(
-                      "package " + w.replace(" ", " (was installed before, in version ") + ")"));
+          .forEach(w ->
+              left.add("package " + w.replace(" ", " (was installed before, in version ") + ")"));
       List<String> back = returning(record, packages);
       for (String name : record.lost().stream().filter(each -> !back.contains(each)).toList()) {
         left.add(

@@ -136,14 +136,14 @@ public record PulsarTokens(String path, String namespace, String release, List<S
 
   private String secret(String suffix) {
     return """
-        apiVersion: v1
-        kind: Secret
-        metadata:
-          name: "%s-token-%s"
-          namespace: "%s"
-        type: Opaque
-        data:
-        """
+    apiVersion: v1
+    kind: Secret
+    metadata:
+      name: "%s-token-%s"
+      namespace: "%s"
+    type: Opaque
+    data:
+    """
         .formatted(release, suffix, namespace);
   }
 

@@ -121,15 +121,14 @@ public record Repository(
     String download = downloads() + "/download";
     ParentDirectories.make(node, download);
     byte[] text =
-        validKey(
-            url -> {
-              // apt would continue the download of an interrupted run.
-              node.deleteIfPresent(download);
-              download(node, url, download);
-              byte[] copy = node.read(download, LONGEST_KEY);
-              node.delete(download);
-              return copy;
-            });
+        validKey(url -> {
+          // apt would continue the download of an interrupted run.
+          node.deleteIfPresent(download);
+          download(node, url, download);
+          byte[] copy = node.read(download, LONGEST_KEY);
+          node.delete(download);
+          return copy;
+        });
     node.write(aptKey(), text, 0, 0, 0644);
   }
 
@@ -158,12 +157,11 @@ public record Repository(
     Path keyFile = keys.resolve(label() + ".asc");
     if (downloadsKey(manager)) {
       byte[] text =
-          validKey(
-              url -> {
-                Files.deleteIfExists(keyFile);
-                download(commands, url, keyFile.toString());
-                return Files.readAllBytes(keyFile);
-              });
+          validKey(url -> {
+            Files.deleteIfExists(keyFile);
+            download(commands, url, keyFile.toString());
+            return Files.readAllBytes(keyFile);
+          });
       Files.write(keyFile, text);
     } else {
       Files.writeString(keyFile, key);

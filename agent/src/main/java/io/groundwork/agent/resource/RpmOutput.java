@@ -118,11 +118,8 @@ final class RpmOutput {
     LISTED
         .matcher(output)
         .results()
-        .forEach(
-            row ->
-                versions
-                    .computeIfAbsent(row.group(1), name -> new ArrayList<>())
-                    .add(row.group(2)));
+        .forEach(row ->
+            versions.computeIfAbsent(row.group(1), name -> new ArrayList<>()).add(row.group(2)));
     return versions;
   }
 

@@ -50,15 +50,11 @@ public record StaleRegistrations(
    */
   QueryResult<List<Stale>> find(NodeView node, String brokers, Map<String, String> features) {
     return node.ask(new RegistrationQuery.Read(source, READ_MILLIS))
-        .flatMap(
-            stored ->
-                ofControllers(node, stored, features)
-                    .flatMap(
-                        first ->
-                            ofBrokers(node, stored, brokers)
-                                .map(
-                                    rest ->
-                                        Stream.concat(first.stream(), rest.stream()).toList())));
+        .flatMap(stored ->
+            ofControllers(node, stored, features)
+                .flatMap(first ->
+                    ofBrokers(node, stored, brokers)
+                        .map(rest -> Stream.concat(first.stream(), rest.stream()).toList())));
   }
 
   private QueryResult<List<Stale>> ofControllers(
@@ -68,12 +64,11 @@ public record StaleRegistrations(
       return new QueryResult.Answered<>(List.of());
     }
     return node.ask(new KafkaQuery.StaticQuorum(source.controllers(), READ_MILLIS))
-        .map(
-            quorum ->
-                unlisted.stream()
-                    .filter(id -> quorum.voters().stream().noneMatch(voter -> voter.id() == id))
-                    .flatMap(id -> controller(id, stored, quorum, features).stream())
-                    .toList());
+        .map(quorum ->
+            unlisted.stream()
+                .filter(id -> quorum.voters().stream().noneMatch(voter -> voter.id() == id))
+                .flatMap(id -> controller(id, stored, quorum, features).stream())
+                .toList());
   }
 
   private Optional<Stale> controller(
@@ -84,9 +79,8 @@ public record StaleRegistrations(
     Map<String, Integer> supported = stored.controllers().getOrDefault(id, Map.of());
     boolean blocks =
         features.entrySet().stream()
-            .anyMatch(
-                each ->
-                    Integer.parseInt(each.getValue()) > supported.getOrDefault(each.getKey(), 0));
+            .anyMatch(each ->
+                Integer.parseInt(each.getValue()) > supported.getOrDefault(each.getKey(), 0));
     boolean runs = quorum.isFollowedBy(id) && !stored.brokers().contains(id);
     int level = Integer.parseInt(features.getOrDefault(METADATA, "" + stored.metadataVersion()));
     boolean goes = level >= UNREGISTERS_CONTROLLERS && !runs;
@@ -115,12 +109,11 @@ public record StaleRegistrations(
     return node.ask(
             new KafkaQuery.Assignments(
                 MetadataSource.ofBrokers(brokers), new BrokerSet(unlisted, false), READ_MILLIS))
-        .map(
-            state -> {
-              Set<Integer> used = new HashSet<>(state.registeredBrokers());
-              state.partitions().forEach(each -> used.addAll(each.replicas()));
-              return without(unlisted, used).stream().map(id -> broker(id, brokers)).toList();
-            });
+        .map(state -> {
+          Set<Integer> used = new HashSet<>(state.registeredBrokers());
+          state.partitions().forEach(each -> used.addAll(each.replicas()));
+          return without(unlisted, used).stream().map(id -> broker(id, brokers)).toList();
+        });
   }
 
   private Stale broker(int id, String brokers) {

@@ -108,14 +108,13 @@ final class TakeoverReview {
       String directory = path.substring(0, path.lastIndexOf('/'));
       exposed.computeIfAbsent(directory, key -> new ArrayList<>()).add(path);
     }
-    exposed.forEach(
-        (directory, paths) ->
-            drift.add(
-                Difference.described(
-                    "mode",
-                    "%s",
-                    "closed to the users whom only a directory above has kept out",
-                    names(paths, directory))));
+    exposed.forEach((directory, paths) ->
+        drift.add(
+            Difference.described(
+                "mode",
+                "%s",
+                "closed to the users whom only a directory above has kept out",
+                names(paths, directory))));
     FormerNames names = FormerNames.NONE.withDirectories(node, takeover.directories());
     for (String path : names.with(node, takeover.paths(node, record)).setAside()) {
       if (names.setAside().stream().noneMatch(link -> path.startsWith(link + "/"))) {

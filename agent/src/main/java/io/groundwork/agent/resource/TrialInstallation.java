@@ -59,9 +59,8 @@ public final class TrialInstallation {
       List<Wanted> missing =
           new TreeMap<>(query.versions())
               .entrySet().stream()
-                  .map(
-                      each ->
-                          new Wanted(each.getKey(), each.getValue(), !each.getValue().isEmpty()))
+                  .map(each ->
+                      new Wanted(each.getKey(), each.getValue(), !each.getValue().isEmpty()))
                   .filter(wanted -> state.installed().stream().noneMatch(wanted::isMetBy))
                   .toList();
       Map<String, String> versions = new TreeMap<>();

@@ -102,12 +102,11 @@ public record PropertyEffect(
   public static Optional<PropertyEffect> of(Scope scope, String name) {
     Map<String, PropertyEffect> rows = rows(scope);
     return Optional.ofNullable(rows.get(name))
-        .or(
-            () ->
-                rows.entrySet().stream()
-                    .filter(row -> matches(row.getKey(), name))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            rows.entrySet().stream()
+                .filter(row -> matches(row.getKey(), name))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   private static boolean matches(String pattern, String name) {
@@ -138,10 +137,9 @@ public record PropertyEffect(
             .lines()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .map(line -> line.split(" ", -1))
-            .forEach(
-                row ->
-                    rows.computeIfAbsent(Scope.valueOf(upper(row[0])), s -> new LinkedHashMap<>())
-                        .put(row[1], parse(row)));
+            .forEach(row ->
+                rows.computeIfAbsent(Scope.valueOf(upper(row[0])), s -> new LinkedHashMap<>())
+                    .put(row[1], parse(row)));
       } catch (IOException e) {
         throw new UncheckedIOException(FILE + " cannot be read", e);
       }

@@ -28,23 +28,22 @@ final class PropertyRisks {
   void add(WantedTopic topic, TopicState state, Map<String, String> changed) {
     String tiering = TopicState.REMOTE_STORAGE;
     boolean isTiered = Boolean.parseBoolean(changed.getOrDefault(tiering, state.setting(tiering)));
-    changed.forEach(
-        (name, value) -> {
-          PropertyEffect effect = PropertyEffect.of(Scope.TOPIC, name).orElse(null);
-          if (effect == null) {
-            return; // Kafka rejects it.
-          }
-          if (effect.kind() == Kind.TIERED && !isTiered && !topic.isTiered()) {
-            withoutEffect.add(new TopicRisk.NoEffect(topic.name(), name, tiering + ": true"));
-          } else if (effect.kind() == Kind.COMPACTED
-              && !RetentionPolicy.of(state, changed).compacts()) {
-            withoutEffect.add(new TopicRisk.NoEffect(topic.name(), name, "cleanup: compact"));
-          } else if (effect.trigger() != null) {
-            byProperty
-                .computeIfAbsent(name, key -> new ArrayList<>())
-                .add(new Edit(topic, state, effect, value));
-          }
-        });
+    changed.forEach((name, value) -> {
+      PropertyEffect effect = PropertyEffect.of(Scope.TOPIC, name).orElse(null);
+      if (effect == null) {
+        return; // Kafka rejects it.
+      }
+      if (effect.kind() == Kind.TIERED && !isTiered && !topic.isTiered()) {
+        withoutEffect.add(new TopicRisk.NoEffect(topic.name(), name, tiering + ": true"));
+      } else if (effect.kind() == Kind.COMPACTED
+          && !RetentionPolicy.of(state, changed).compacts()) {
+        withoutEffect.add(new TopicRisk.NoEffect(topic.name(), name, "cleanup: compact"));
+      } else if (effect.trigger() != null) {
+        byProperty
+            .computeIfAbsent(name, key -> new ArrayList<>())
+            .add(new Edit(topic, state, effect, value));
+      }
+    });
   }
 
   List<TopicRisk> risks() throws IOException {
@@ -70,11 +69,10 @@ final class PropertyRisks {
     Map<String, String> inForce =
         reader.values(edits.stream().map(edit -> edit.topic().name()).toList(), property);
     return edits.stream()
-        .filter(
-            edit -> {
-              String former = inForce.getOrDefault(edit.topic().name(), edit.effect().initial());
-              return edit.effect().isLoss(former, edit.value());
-            })
+        .filter(edit -> {
+          String former = inForce.getOrDefault(edit.topic().name(), edit.effect().initial());
+          return edit.effect().isLoss(former, edit.value());
+        })
         .toList();
   }
 

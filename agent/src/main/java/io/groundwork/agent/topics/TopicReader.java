@@ -83,13 +83,12 @@ public record TopicReader(String brokers, QueryTarget cluster) {
     stricter.forEach((name, change) -> ages.put(name, change.wanted().maxAge()));
     ages.values().removeIf(age -> age == RetentionPolicy.UNLIMITED);
     Map<String, TopicContents> contents = measure(List.copyOf(stricter.keySet()), ages);
-    stricter.forEach(
-        (name, change) -> {
-          TopicContents held = contents.get(name);
-          if (held != null) {
-            deletions.put(name, Deletion.of(held, change.former(), change.wanted()));
-          }
-        });
+    stricter.forEach((name, change) -> {
+      TopicContents held = contents.get(name);
+      if (held != null) {
+        deletions.put(name, Deletion.of(held, change.former(), change.wanted()));
+      }
+    });
     deletions.values().removeIf(deletion -> deletion.messages() == 0);
     return deletions;
   }

@@ -109,12 +109,11 @@ public final class TopicReview {
         .forEach((name, why) -> all.add(new TopicRisk.Rejected(name, why)));
     all.addAll(properties.risks());
     Map<String, Deletion> deletions = reader.deletions(policies);
-    policies.forEach(
-        (topic, policy) -> {
-          if (!deletions.containsKey(topic) && beginsToExpire(policy)) {
-            all.add(new TopicRisk.ExpiringKeys(topic, limit(policy.wanted())));
-          }
-        });
+    policies.forEach((topic, policy) -> {
+      if (!deletions.containsKey(topic) && beginsToExpire(policy)) {
+        all.add(new TopicRisk.ExpiringKeys(topic, limit(policy.wanted())));
+      }
+    });
     for (Map.Entry<String, Deletion> each : deletions.entrySet()) {
       PolicyChange policy = Objects.requireNonNull(policies.get(each.getKey()));
       List<RiskyValue> causes = policy.wanted().stricterThan(policy.former());

@@ -145,21 +145,19 @@ class ConditionCollectorTest {
     put(root, "/data/kafka/meta.properties", "");
     assertThat(collect("/data/kafka", "/data/none").directoryContents())
         .singleElement()
-        .satisfies(
-            directoryContent ->
-                assertThat(directoryContent.directories()).containsExactly("topic-0"));
+        .satisfies(directoryContent ->
+            assertThat(directoryContent.directories()).containsExactly("topic-0"));
   }
 
   @Test
   void nameLookupsAreTimed() throws IOException {
     assertThat(collect().names())
         .singleElement()
-        .satisfies(
-            lookup -> {
-              assertThat(lookup.answered()).isTrue();
-              assertThat(lookup.addresses()).contains("127.0.0.1");
-              assertThat(lookup.millis()).isLessThan(NameLookups.LIMIT_MILLIS);
-            });
+        .satisfies(lookup -> {
+          assertThat(lookup.answered()).isTrue();
+          assertThat(lookup.addresses()).contains("127.0.0.1");
+          assertThat(lookup.millis()).isLessThan(NameLookups.LIMIT_MILLIS);
+        });
   }
 
   @Test

@@ -55,11 +55,10 @@ record MemberFiles(Path directory) {
   /** Returns each damaged file as "NAME: PARTS". */
   List<String> found(String role, Segments segments) {
     return search(role, segments, 60_000).files().stream()
-        .map(
-            file ->
-                directory.relativize(Path.of(file.path()))
-                    + ": "
-                    + String.join(" ", file.parts().stream().map(DamagedFiles.Part::name).toList()))
+        .map(file ->
+            directory.relativize(Path.of(file.path()))
+                + ": "
+                + String.join(" ", file.parts().stream().map(DamagedFiles.Part::name).toList()))
         .toList();
   }
 

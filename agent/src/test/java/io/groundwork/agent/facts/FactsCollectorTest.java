@@ -187,11 +187,10 @@ class FactsCollectorTest {
       assertThat(facts.memory().total()).isPositive();
       assertThat(facts.answer(etc).file().isDirectory()).isTrue();
       assertThat(facts.listeners())
-          .anySatisfy(
-              each -> {
-                assertThat(each.port()).isEqualTo(socket.getLocalPort());
-                assertThat((long) each.pid()).isEqualTo(ProcessHandle.current().pid());
-              });
+          .anySatisfy(each -> {
+            assertThat(each.port()).isEqualTo(socket.getLocalPort());
+            assertThat((long) each.pid()).isEqualTo(ProcessHandle.current().pid());
+          });
     }
   }
 

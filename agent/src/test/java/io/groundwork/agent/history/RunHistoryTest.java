@@ -51,16 +51,15 @@ class RunHistoryTest {
     runHistory.complete();
     assertThat(readAll(runHistory))
         .singleElement()
-        .satisfies(
-            kept -> {
-              assertThat(kept.user()).isEqualTo("ann@desk");
-              assertThat(kept.result()).isEqualTo("whole");
-              assertThat(kept.ended()).isPositive();
-              assertThat(kept.changedCount()).isEqualTo(2);
-              assertThat(kept.resources())
-                  .containsExactly(
-                      "file /etc/kafka/ünï=code\\server.properties", "service kafka.service");
-            });
+        .satisfies(kept -> {
+          assertThat(kept.user()).isEqualTo("ann@desk");
+          assertThat(kept.result()).isEqualTo("whole");
+          assertThat(kept.ended()).isPositive();
+          assertThat(kept.changedCount()).isEqualTo(2);
+          assertThat(kept.resources())
+              .containsExactly(
+                  "file /etc/kafka/ünï=code\\server.properties", "service kafka.service");
+        });
     Path file = runs().resolve("20260504-120000-install-1.run");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
@@ -76,11 +75,10 @@ class RunHistoryTest {
     killed.recordChange("archive /opt/kafka/3.9.2");
     assertThat(readAll(new RunHistory(runs())))
         .singleElement()
-        .satisfies(
-            kept -> {
-              assertThat(kept.ended()).isZero();
-              assertThat(kept.result()).isEmpty();
-            });
+        .satisfies(kept -> {
+          assertThat(kept.ended()).isZero();
+          assertThat(kept.result()).isEmpty();
+        });
   }
 
   @Test

@@ -100,13 +100,12 @@ class DiskSurveyTest {
 
     assertThat(survey())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.describe())
-                  .isEqualTo("xfs on /dev/mapper/vg-data (UUID 1-2, label my data)");
-              assertThat(found.disks()).containsExactly("dm-0", "md0", "sdb1", "sdb");
-              assertThat(found.mayHideData()).isTrue();
-            });
+        .satisfies(found -> {
+          assertThat(found.describe())
+              .isEqualTo("xfs on /dev/mapper/vg-data (UUID 1-2, label my data)");
+          assertThat(found.disks()).containsExactly("dm-0", "md0", "sdb1", "sdb");
+          assertThat(found.mayHideData()).isTrue();
+        });
   }
 
   @Test

@@ -22,14 +22,13 @@ class ProcessEnvironmentTest {
   void aForkedProcessIsWaitedForUntilItRunsItsProgram(String forked) throws IOException {
     write(forked.split(" ", 2)[0], forked.split(" ", 2)[1]);
     CompletableFuture<Object> read =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return new ProcessEnvironment(process).read();
-              } catch (IOException e) {
-                return e;
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return new ProcessEnvironment(process).read();
+          } catch (IOException e) {
+            return e;
+          }
+        });
     write("java", "GROUNDWORK_UNIT=1");
     assertThat(read.join()).hasToString("[GROUNDWORK_UNIT=1]");
   }

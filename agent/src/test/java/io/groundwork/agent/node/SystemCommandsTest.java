@@ -32,10 +32,9 @@ class SystemCommandsTest {
   @Test
   void aCommandIsKilledWithItsChildrenAfterItsTimeLimit() {
     long start = System.nanoTime();
-    assertThatThrownBy(
-            () ->
-                commands.run(
-                    Duration.ofMillis(200), List.of("sh", "-c", "sleep 60; true", "--output=long")))
+    assertThatThrownBy(() ->
+            commands.run(
+                Duration.ofMillis(200), List.of("sh", "-c", "sleep 60; true", "--output=long")))
         .isInstanceOf(IOException.class)
         .hasMessage("sh -c sleep 60; true did not finish within 0 s");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(30));

@@ -39,10 +39,9 @@ class PartitionCounterTest {
         .satisfies(partitionCount -> assertThat(partitionCount.topicCount()).isEqualTo(3))
         .satisfies(
             partitionCount -> assertThat(partitionCount.topicNames()).containsExactly("a", "b"))
-        .satisfies(
-            partitionCount ->
-                assertThat(partitionCount.partitionHealth())
-                    .isEqualTo(new PartitionHealth(3, 2, 3, 2, true, true, true, false, 2, false)));
+        .satisfies(partitionCount ->
+            assertThat(partitionCount.partitionHealth())
+                .isEqualTo(new PartitionHealth(3, 2, 3, 2, true, true, true, false, 2, false)));
   }
 
   @Test

@@ -52,11 +52,10 @@ class AptTest {
   @Test
   void theDirectoriesForManualPagesThatAMinimalImageLacksAreCreated() throws IOException {
     LiveNode node =
-        node(
-            (limit, argv) ->
-                argv.contains("install")
-                    ? alternatives()
-                    : new CommandResult(0, "tool | 1 | file:/srv Packages"));
+        node((limit, argv) ->
+            argv.contains("install")
+                ? alternatives()
+                : new CommandResult(0, "tool | 1 | file:/srv Packages"));
 
     new Apt().install(node, List.of(Wanted.any("tool")), PackageRecord.of(node, "jdk"));
 
@@ -66,13 +65,12 @@ class AptTest {
   private CommandResult alternatives() {
     return Stream.of("usr/share/man/man1", "usr/share/man/fr/man7")
         .filter(each -> !Files.isDirectory(root.resolve(each)))
-        .map(
-            each ->
-                new CommandResult(
-                    100,
-                    "update-alternatives: error: error creating symbolic link '/"
-                        + each
-                        + "/tool.gz.dpkg-tmp': No such file or directory"))
+        .map(each ->
+            new CommandResult(
+                100,
+                "update-alternatives: error: error creating symbolic link '/"
+                    + each
+                    + "/tool.gz.dpkg-tmp': No such file or directory"))
         .findFirst()
         .orElse(new CommandResult(0, ""));
   }

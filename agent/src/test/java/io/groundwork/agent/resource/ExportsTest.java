@@ -133,9 +133,9 @@ class ExportsTest {
         new CommandResult(
             1,
             """
-        exportfs: /etc/exports.d/groundwork.exports [2]: Neither 'subtree_check' or 'no_subtree_check' specified for export "*:/a".
-        exportfs: Failed to stat /gone: No such file or directory
-        """);
+            exportfs: /etc/exports.d/groundwork.exports [2]: Neither 'subtree_check' or 'no_subtree_check' specified for export "*:/a".
+            exportfs: Failed to stat /gone: No such file or directory
+            """);
     tableAfterExport = "/a *(rw)\n/gone *(ro)";
     apply("/a *(rw)");
     assertThat(exports("/a *(rw)").observe(node())).isEqualTo(Drift.NONE);

@@ -80,10 +80,9 @@ public final class FakeFormerBroker {
 
   private boolean isBlocked(String name) {
     return Stream.of("/etc", "/run")
-        .anyMatch(
-            top ->
-                Files.exists(
-                    machine.at(top + "/systemd/system/" + name + ".d/zz-groundwork-kafka.conf")));
+        .anyMatch(top ->
+            Files.exists(
+                machine.at(top + "/systemd/system/" + name + ".d/zz-groundwork-kafka.conf")));
   }
 
   /** Handles the start of a unit, and returns whether it is one that starts this broker. */

@@ -185,12 +185,11 @@ public abstract class GoldenCaseState {
           : new Answer.Text(reply);
     }
     Map<String, String> answers = new TreeMap<>();
-    facts.forEach(
-        (key, value) -> {
-          if (key.startsWith("answer ")) {
-            answers.put(key.substring("answer ".length()), value);
-          }
-        });
+    facts.forEach((key, value) -> {
+      if (key.startsWith("answer ")) {
+        answers.put(key.substring("answer ".length()), value);
+      }
+    });
     if (kind.equals("ReviewAccounts")) {
       answers.values().retainAll(List.of("recorded"));
       return new AccountReview(

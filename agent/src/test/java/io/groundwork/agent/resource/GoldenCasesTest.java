@@ -49,9 +49,8 @@ public class GoldenCasesTest {
   Stream<DynamicTest> cases() {
     return Resource.types().stream()
         .filter(kind -> !List.of(Archive.class, ProgramFile.class, KeyStores.class).contains(kind))
-        .filter(
-            kind ->
-                !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))
+        .filter(kind ->
+            !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))
         .filter(
             kind -> kind.getNestHost() != FoundState.class) // FoundStateTest spans several runs.
         .filter(kind -> kind != MetadataReplaced.class) // MetadataReplacedTest moves real files.

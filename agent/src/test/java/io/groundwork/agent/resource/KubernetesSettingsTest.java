@@ -212,13 +212,13 @@ class KubernetesSettingsTest {
       delimiter = '|',
       textBlock =
           """
-      --oidc-issuer-url | https://a | - --oidc-issuer-url=https://a | true
-      --oidc-issuer-url | https://a | - --oidc-issuer-url=https://b | false
-      --oidc-groups-prefix | oidc: | - '--oidc-groups-prefix=oidc:' | true
-      cpuManagerPolicy | "static" | cpuManagerPolicy: static | true
-      cpuManagerPolicy | "static" | cpuManagerPolicy: none | false
-      syncFrequency | "1m" | syncFrequency: 1m0s | true
-      """)
+          --oidc-issuer-url | https://a | - --oidc-issuer-url=https://a | true
+          --oidc-issuer-url | https://a | - --oidc-issuer-url=https://b | false
+          --oidc-groups-prefix | oidc: | - '--oidc-groups-prefix=oidc:' | true
+          cpuManagerPolicy | "static" | cpuManagerPolicy: static | true
+          cpuManagerPolicy | "static" | cpuManagerPolicy: none | false
+          syncFrequency | "1m" | syncFrequency: 1m0s | true
+          """)
   void textsWithOneSpellingAreCompared(String name, String value, String line, boolean isSame) {
     ProgramSettings wanted = new ProgramSettings(Map.of(name, value), Map.of(), "", "");
     assertThat(wanted.drift(wanted.values(), line, path -> "").isEmpty()).isEqualTo(isSame);

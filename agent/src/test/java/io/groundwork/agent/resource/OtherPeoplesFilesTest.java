@@ -78,13 +78,10 @@ class OtherPeoplesFilesTest extends TakeoverFixture {
   void thePlanNamesWhatIsClosedAndWhatStaysAmongTheData() throws IOException {
     install(Layout.SUPERVISOR);
     assertThat(plan())
-        .anyMatch(
-            line ->
-                line.startsWith(
-                    "mode: admin.properties, server.properties in /opt/former -> closed"))
-        .anyMatch(
-            line ->
-                line.startsWith("others: backup.tgz in /opt/former/data -> left to their owners"));
+        .anyMatch(line ->
+            line.startsWith("mode: admin.properties, server.properties in /opt/former -> closed"))
+        .anyMatch(line ->
+            line.startsWith("others: backup.tgz in /opt/former/data -> left to their owners"));
   }
 
   @Test

@@ -67,15 +67,14 @@ class RpmTest {
   @Test
   void anExpiredKeyIsFetchedAgainOnlyIfGroundworkHasImportedIt() throws IOException {
     LiveNode node =
-        node(
-            (limit, argv) -> {
-              if (argv.contains("-e")) {
-                removed.add(argv.get(argv.size() - 1));
-              }
-              return argv.contains("install") && removed.isEmpty()
-                  ? new CommandResult(1, EXPIRED)
-                  : new CommandResult(0, "");
-            });
+        node((limit, argv) -> {
+          if (argv.contains("-e")) {
+            removed.add(argv.get(argv.size() - 1));
+          }
+          return argv.contains("install") && removed.isEmpty()
+              ? new CommandResult(1, EXPIRED)
+              : new CommandResult(0, "");
+        });
     PackageRecord record = PackageRecord.of(node, "nfs");
     assertThatThrownBy(() -> new Rpm("dnf").install(node, WANTED, record))
         .hasMessageContaining("rpm -e --allmatches gpg-pubkey-9a296436");
@@ -91,13 +90,9 @@ class RpmTest {
     String table =
         "Installing:\n nmap-ncat  x86_64  3:7.92-3.el9  appstream  222 k\n\nTransaction Summary\n";
     LiveNode node =
-        node(
-            (limit, argv) ->
-                new CommandResult(
-                    1,
-                    argv.contains("repoquery")
-                        ? "provider nmap-ncat\n\nprovider netcat\n"
-                        : table));
+        node((limit, argv) ->
+            new CommandResult(
+                1, argv.contains("repoquery") ? "provider nmap-ncat\n\nprovider netcat\n" : table));
 
     assertThat(new Rpm("dnf").simulate(node, node, List.of(Wanted.any("nc"))).obstacle())
         .isEqualTo("nc is a virtual package; name one that provides it: netcat, nmap-ncat");

@@ -205,10 +205,9 @@ class ImportRulesTest {
             classes.stream()
                 .filter(each -> each.isAssignableTo(Checklist.class))
                 .flatMap(list -> list.getFields().stream())
-                .filter(
-                    check ->
-                        check.getAccessesToSelf().stream()
-                            .allMatch(use -> use.getOriginOwner().equals(check.getOwner())))
+                .filter(check ->
+                    check.getAccessesToSelf().stream()
+                        .allMatch(use -> use.getOriginOwner().equals(check.getOwner())))
                 .map(check -> check.getName()))
         .containsExactly("WITHDRAWN_KEY");
   }

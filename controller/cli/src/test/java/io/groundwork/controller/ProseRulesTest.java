@@ -100,14 +100,13 @@ class ProseRulesTest {
 
   private static List<Search> searches(Pattern pattern, Map<Path, String> sources) {
     List<Search> found = new ArrayList<>();
-    sources.forEach(
-        (file, code) ->
-            pattern
-                .matcher(code)
-                .results()
-                .map(match -> match.group(1))
-                .filter(words -> !NOT_OUR_PROSE.contains(words))
-                .forEach(words -> found.add(new Search(file, words))));
+    sources.forEach((file, code) ->
+        pattern
+            .matcher(code)
+            .results()
+            .map(match -> match.group(1))
+            .filter(words -> !NOT_OUR_PROSE.contains(words))
+            .forEach(words -> found.add(new Search(file, words))));
     return found;
   }
 

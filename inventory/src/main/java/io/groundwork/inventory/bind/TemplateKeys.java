@@ -25,11 +25,9 @@ public final class TemplateKeys {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(top.entries());
     entries
         .keySet()
-        .removeIf(
-            key ->
-                key.startsWith(PREFIX)
-                    || (document.anchorKeys().contains(key)
-                        && DidYouMean.suggest(key, known) == null));
+        .removeIf(key ->
+            key.startsWith(PREFIX)
+                || (document.anchorKeys().contains(key) && DidYouMean.suggest(key, known) == null));
     return new YamlMap(top.location(), entries);
   }
 }

@@ -39,23 +39,22 @@ final class ArchiveVersion {
         own != null && own.value() instanceof YamlScalar text
             ? (isComponent ? withoutPrefix(text) : text)
             : outer;
-    return settings.withValues(
-        (key, value) -> {
-          if (key.equals("archive") && value instanceof YamlScalar archive) {
-            return fillIn(archive, version);
-          }
-          if (key.equals("archives") && value instanceof YamlMap one) {
-            return fillIn(one, version, false);
-          }
-          if (key.equals("archives") && value instanceof YamlList list) {
-            return new YamlList(
-                list.location(),
-                list.items().stream()
-                    .map(item -> item instanceof YamlMap map ? fillIn(map, version, false) : item)
-                    .toList());
-          }
-          return value;
-        });
+    return settings.withValues((key, value) -> {
+      if (key.equals("archive") && value instanceof YamlScalar archive) {
+        return fillIn(archive, version);
+      }
+      if (key.equals("archives") && value instanceof YamlMap one) {
+        return fillIn(one, version, false);
+      }
+      if (key.equals("archives") && value instanceof YamlList list) {
+        return new YamlList(
+            list.location(),
+            list.items().stream()
+                .map(item -> item instanceof YamlMap map ? fillIn(map, version, false) : item)
+                .toList());
+      }
+      return value;
+    });
   }
 
   private static YamlScalar withoutPrefix(YamlScalar version) {

@@ -36,13 +36,12 @@ final class HostGroups {
     if (written != null) {
       written
           .entries()
-          .forEach(
-              (name, group) -> {
-                YamlMap block = binder.asMap(group.value(), name);
-                groups.put(
-                    name,
-                    block == null ? YamlMap.empty(group.keyLocation()) : known(name, block, keys));
-              });
+          .forEach((name, group) -> {
+            YamlMap block = binder.asMap(group.value(), name);
+            groups.put(
+                name,
+                block == null ? YamlMap.empty(group.keyLocation()) : known(name, block, keys));
+          });
     }
   }
 

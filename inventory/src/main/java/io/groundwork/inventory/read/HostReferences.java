@@ -45,18 +45,14 @@ final class HostReferences {
 
   /** Reports the references of a file that are in other settings, and makes these unreadable. */
   static YamlMap confine(YamlMap top, ProblemList problems) {
-    return top.withValues(
-        (key, value) ->
-            key.equals(Variables.KEY)
-                ? value
-                : confine(value, LEVELS.getOrDefault(key, -1), problems));
+    return top.withValues((key, value) ->
+        key.equals(Variables.KEY) ? value : confine(value, LEVELS.getOrDefault(key, -1), problems));
   }
 
   private static YamlNode confine(YamlNode node, int levels, ProblemList problems) {
     if (node instanceof YamlMap map) {
-      return map.withValues(
-          (key, value) ->
-              levels == 0 && SETTINGS.contains(key) ? value : confine(value, levels - 1, problems));
+      return map.withValues((key, value) ->
+          levels == 0 && SETTINGS.contains(key) ? value : confine(value, levels - 1, problems));
     }
     if (!hasMark(node)) {
       return node;
@@ -81,9 +77,8 @@ final class HostReferences {
   boolean areIn(YamlMap block) {
     return SETTINGS.stream()
         .map(block::entry)
-        .anyMatch(
-            entry ->
-                entry != null && marked.computeIfAbsent(entry.value(), HostReferences::hasMark));
+        .anyMatch(entry ->
+            entry != null && marked.computeIfAbsent(entry.value(), HostReferences::hasMark));
   }
 
   /** Returns the block of a component with the values of a host. */

@@ -50,11 +50,10 @@ final class RangeValues {
       return node;
     }
     YamlMap own =
-        map.withValues(
-            (key, value) ->
-                NUMBERED.contains(key)
-                    ? values.computeIfAbsent(value, v -> values(v, isHost)).get(index)
-                    : in(value, index, false));
+        map.withValues((key, value) ->
+            NUMBERED.contains(key)
+                ? values.computeIfAbsent(value, v -> values(v, isHost)).get(index)
+                : in(value, index, false));
     if (own == map) {
       withoutRange.add(map);
     }

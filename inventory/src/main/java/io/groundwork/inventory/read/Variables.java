@@ -31,17 +31,15 @@ final class Variables {
   static void check(YamlMap written, ProblemList problems) {
     written
         .entries()
-        .forEach(
-            (name, entry) -> {
-              boolean text =
-                  entry.value() instanceof YamlScalar scalar
-                      && scalar.kind() == YamlScalar.Kind.TEXT;
-              if (!text && !(entry.value() instanceof UnreadableNode)) {
-                problems.error(
-                    entry.keyLocation(),
-                    name + ": a variable is a single value",
-                    "put settings that several hosts share under groups");
-              }
-            });
+        .forEach((name, entry) -> {
+          boolean text =
+              entry.value() instanceof YamlScalar scalar && scalar.kind() == YamlScalar.Kind.TEXT;
+          if (!text && !(entry.value() instanceof UnreadableNode)) {
+            problems.error(
+                entry.keyLocation(),
+                name + ": a variable is a single value",
+                "put settings that several hosts share under groups");
+          }
+        });
   }
 }

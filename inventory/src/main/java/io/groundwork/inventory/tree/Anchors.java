@@ -119,12 +119,11 @@ final class Anchors {
     if (node instanceof YamlMap map) {
       Map<String, YamlMap.Entry> entries = new LinkedHashMap<>();
       map.entries()
-          .forEach(
-              (key, entry) ->
-                  entries.put(
-                      key,
-                      new YamlMap.Entry(
-                          entry.keyLocation().usedAt(use), copy(entry.value(), use, depth + 1))));
+          .forEach((key, entry) ->
+              entries.put(
+                  key,
+                  new YamlMap.Entry(
+                      entry.keyLocation().usedAt(use), copy(entry.value(), use, depth + 1))));
       return new YamlMap(location, entries);
     }
     return new UnreadableNode(location);

@@ -43,9 +43,8 @@ public final class InventoryContent {
     YamlMap.Entry all = top.entry("hosts");
     if (all != null && all.value() instanceof YamlMap map) {
       YamlMap described =
-          map.withValues(
-              (name, block) ->
-                  block instanceof YamlMap own ? own.without("ssh").without("sudo") : block);
+          map.withValues((name, block) ->
+              block instanceof YamlMap own ? own.without("ssh").without("sudo") : block);
       parts.add(text(described, hosts, isSecret));
     }
     return String.join("\n", parts);
@@ -70,12 +69,11 @@ public final class InventoryContent {
   private static String text(YamlMap map, Set<String> keys, BiPredicate<String, String> isSecret) {
     List<String> entries = new ArrayList<>();
     map.entries()
-        .forEach(
-            (key, entry) -> {
-              if (keys.contains(key)) {
-                entries.add(withLength(key) + "=" + text(key, entry.value(), isSecret));
-              }
-            });
+        .forEach((key, entry) -> {
+          if (keys.contains(key)) {
+            entries.add(withLength(key) + "=" + text(key, entry.value(), isSecret));
+          }
+        });
     entries.sort(null);
     return "{" + String.join(",", entries) + "}";
   }

@@ -112,16 +112,15 @@ class HostileInventoryTest {
     Arbitrary<String> base = Arbitraries.of(EXAMPLE, OTHER);
     Arbitrary<List<Integer>> cuts = Arbitraries.integers().between(0, 2000).list().ofSize(3);
     return Combinators.combine(base, cuts, piece.list().ofSize(3))
-        .as(
-            (text, at, pieces) -> {
-              StringBuilder yaml = new StringBuilder(text);
-              for (int i = 0; i < at.size(); i++) {
-                int from = at.get(i) % yaml.length();
-                int to = Math.min(yaml.length(), from + at.get(i) % 7);
-                yaml.replace(from, to, pieces.get(i));
-              }
-              return yaml.toString();
-            });
+        .as((text, at, pieces) -> {
+          StringBuilder yaml = new StringBuilder(text);
+          for (int i = 0; i < at.size(); i++) {
+            int from = at.get(i) % yaml.length();
+            int to = Math.min(yaml.length(), from + at.get(i) % 7);
+            yaml.replace(from, to, pieces.get(i));
+          }
+          return yaml.toString();
+        });
   }
 
   @Provide

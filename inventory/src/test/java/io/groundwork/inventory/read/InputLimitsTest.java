@@ -34,16 +34,16 @@ class InputLimitsTest {
 
   private static String brokers(int count, int properties, String own) {
     return """
-        cluster: c
-        hosts:
-          k[1-%d]: {address: "k[1-%d].lan", roles: [kafka], kafka: {%s}}
-        components:
-          jdk: {archive: /j}
-          kafka:
-            version: 3.9.1
-            archive: /k
-            properties:
-        """
+    cluster: c
+    hosts:
+      k[1-%d]: {address: "k[1-%d].lan", roles: [kafka], kafka: {%s}}
+    components:
+      jdk: {archive: /j}
+      kafka:
+        version: 3.9.1
+        archive: /k
+        properties:
+    """
             .formatted(count, count, own)
         + lines(properties, i -> "      p" + i + ": v");
   }

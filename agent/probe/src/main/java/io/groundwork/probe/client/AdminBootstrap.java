@@ -48,9 +48,8 @@ public final class AdminBootstrap {
         test
             .apply(
                 all.stream()
-                    .map(
-                        each ->
-                            new Target(Utils.getHost(each), Utils.getPort(each), Protocol.OTHER))
+                    .map(each ->
+                        new Target(Utils.getHost(each), Utils.getPort(each), Protocol.OTHER))
                     .toList())
             .stream()
             .map(Result::outcome)

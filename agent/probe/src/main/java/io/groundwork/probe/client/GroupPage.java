@@ -82,11 +82,10 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
       case CONSUMER, STREAMS, WORKERS, OWN_PROTOCOL -> {
         var asked =
             admin.listConsumerGroupOffsets(byGroup(group -> new ListConsumerGroupOffsetsSpec()));
-        yield byGroup(
-            group ->
-                asked
-                    .partitionsToOffsetAndMetadata(group)
-                    .thenApply(all -> byTopic(all, OffsetAndMetadata::offset)));
+        yield byGroup(group ->
+            asked
+                .partitionsToOffsetAndMetadata(group)
+                .thenApply(all -> byTopic(all, OffsetAndMetadata::offset)));
       }
     };
   }
@@ -102,11 +101,10 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
       return Map.of();
     }
     var asked = admin.listShareGroupOffsets(byGroup(group -> new ListShareGroupOffsetsSpec()));
-    return byGroup(
-        group ->
-            asked
-                .partitionsToOffsetInfo(group)
-                .thenApply(all -> byTopic(all, each -> each.lag().orElse(-1L))));
+    return byGroup(group ->
+        asked
+            .partitionsToOffsetInfo(group)
+            .thenApply(all -> byTopic(all, each -> each.lag().orElse(-1L))));
   }
 
   private <T> Map<String, T> byGroup(Function<String, T> value) {
@@ -142,14 +140,13 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
   public static <T> Map<String, Map<Integer, Long>> byTopic(
       Map<TopicPartition, T> offsets, ToLongFunction<T> number) {
     Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
-    offsets.forEach(
-        (partition, offset) -> {
-          if (offset != null && number.applyAsLong(offset) >= 0) {
-            byTopic
-                .computeIfAbsent(partition.topic(), topic -> new HashMap<>())
-                .put(partition.partition(), number.applyAsLong(offset));
-          }
-        });
+    offsets.forEach((partition, offset) -> {
+      if (offset != null && number.applyAsLong(offset) >= 0) {
+        byTopic
+            .computeIfAbsent(partition.topic(), topic -> new HashMap<>())
+            .put(partition.partition(), number.applyAsLong(offset));
+      }
+    });
     byTopic.replaceAll((topic, byPartition) -> NumberMap.copyOf(byPartition));
     return new TreeMap<>(byTopic);
   }
@@ -216,11 +213,8 @@ public record GroupPage(Admin admin, GroupKind kind, List<String> groups) {
       if (!each.getValue().isCompletedExceptionally()) {
         topicsOfMembers
             .apply(AdminFutures.get(each.getValue(), what, deadline))
-            .forEach(
-                topics ->
-                    assigned
-                        .computeIfAbsent(each.getKey(), group -> new TreeSet<>())
-                        .addAll(topics));
+            .forEach(topics ->
+                assigned.computeIfAbsent(each.getKey(), group -> new TreeSet<>()).addAll(topics));
       }
     }
     return assigned;

@@ -40,12 +40,11 @@ record MemberCredentials(
     String protocol = mapped == null ? listener : mapped.toUpperCase(Locale.ROOT);
     Map<String, String> settings = new HashMap<>();
     settings.put("security.protocol", protocol);
-    properties.forEach(
-        (name, value) -> {
-          if (name.startsWith("config.providers")) {
-            settings.put(name, value);
-          }
-        });
+    properties.forEach((name, value) -> {
+      if (name.startsWith("config.providers")) {
+        settings.put(name, value);
+      }
+    });
     if (protocol.endsWith("SSL")) {
       addTls("", settings);
       addTls(prefix, settings);
@@ -93,14 +92,13 @@ record MemberCredentials(
   }
 
   private void addTls(String prefix, Map<String, String> settings) {
-    properties.forEach(
-        (name, value) -> {
-          String rest = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
-          if (TLS.matcher(rest).matches()) {
-            boolean isPath = rest.endsWith(".location") && !value.startsWith("${");
-            settings.put(rest, isPath ? directory.resolve(value).toString() : value);
-          }
-        });
+    properties.forEach((name, value) -> {
+      String rest = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
+      if (TLS.matcher(rest).matches()) {
+        boolean isPath = rest.endsWith(".location") && !value.startsWith("${");
+        settings.put(rest, isPath ? directory.resolve(value).toString() : value);
+      }
+    });
   }
 
   private String fromJaasFile(String listener, String mechanism) {

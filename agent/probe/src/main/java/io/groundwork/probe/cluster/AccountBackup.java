@@ -72,16 +72,14 @@ public record AccountBackup(Admin admin, QueryDeadline deadline) {
 
   private static List<Quota> quotas(Map<ClientQuotaEntity, Map<String, Double>> all) {
     List<Quota> quotas = new ArrayList<>();
-    all.forEach(
-        (entity, limits) -> {
-          Map<String, String> names = new TreeMap<>(entity.entries());
-          List<String> defaults =
-              names.keySet().stream().filter(type -> names.get(type) == null).toList();
-          defaults.forEach(names::remove);
-          limits.forEach(
-              (kind, value) ->
-                  quotas.add(new Quota(names, defaults, kind, UserQuotas.text(value))));
-        });
+    all.forEach((entity, limits) -> {
+      Map<String, String> names = new TreeMap<>(entity.entries());
+      List<String> defaults =
+          names.keySet().stream().filter(type -> names.get(type) == null).toList();
+      defaults.forEach(names::remove);
+      limits.forEach(
+          (kind, value) -> quotas.add(new Quota(names, defaults, kind, UserQuotas.text(value))));
+    });
     return quotas;
   }
 

@@ -199,12 +199,11 @@ final class AccountComparison {
   }
 
   private static List<AccountReview.Acl> reported(Stream<AclBinding> acls) {
-    return acls.map(
-            acl ->
-                new AccountReview.Acl(
-                    AclBindings.right(acl, acl.pattern().name()),
-                    acl.pattern().patternType() == PatternType.PREFIXED,
-                    acl.entry().host()))
+    return acls.map(acl ->
+            new AccountReview.Acl(
+                AclBindings.right(acl, acl.pattern().name()),
+                acl.pattern().patternType() == PatternType.PREFIXED,
+                acl.entry().host()))
         .sorted(Comparator.comparing(AccountReview.Acl::text))
         .toList();
   }

@@ -132,15 +132,14 @@ final class AccountRecord {
     String kind = PREFIX + GRANTED + ":";
     return entries.stream()
         .filter(each -> each.entry().principal().startsWith(kind))
-        .map(
-            each ->
-                new AclBinding(
-                    each.pattern(),
-                    new AccessControlEntry(
-                        AclBindings.USER + each.entry().principal().substring(kind.length()),
-                        AclBindings.ANY,
-                        each.entry().operation(),
-                        AclPermissionType.ALLOW)))
+        .map(each ->
+            new AclBinding(
+                each.pattern(),
+                new AccessControlEntry(
+                    AclBindings.USER + each.entry().principal().substring(kind.length()),
+                    AclBindings.ANY,
+                    each.entry().operation(),
+                    AclPermissionType.ALLOW)))
         .toList();
   }
 

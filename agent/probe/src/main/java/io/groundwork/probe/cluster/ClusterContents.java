@@ -146,11 +146,10 @@ public final class ClusterContents {
             .toList();
     Map<ConfigResource, Config> settings =
         AdminFutures.get(admin.describeConfigs(brokers).all(), "reading the settings", deadline);
-    settings.forEach(
-        (broker, all) ->
-            all.entries().stream()
-                .filter(ClusterContents::isOfBroker)
-                .forEach(entry -> addSetting(entry, "broker " + broker.name())));
+    settings.forEach((broker, all) ->
+        all.entries().stream()
+            .filter(ClusterContents::isOfBroker)
+            .forEach(entry -> addSetting(entry, "broker " + broker.name())));
     settings.values().stream()
         .map(all -> all.get(Contents.OFFSET_RETENTION))
         .filter(entry -> entry != null && entry.value() != null)
@@ -176,29 +175,26 @@ public final class ClusterContents {
             admin.describeClientQuotas(ClientQuotaFilter.all()).entities(),
             "reading the quotas",
             deadline)
-        .forEach(
-            (entity, quotas) -> {
-              Map<String, String> names = new TreeMap<>();
-              entity
-                  .entries()
-                  .forEach((kind, name) -> names.put(kind, name == null ? "<default>" : name));
-              quotas.forEach(
-                  (kind, value) ->
-                      found.put(Contents.QUOTA + kind + " of " + names, value.toString()));
-            });
+        .forEach((entity, quotas) -> {
+          Map<String, String> names = new TreeMap<>();
+          entity
+              .entries()
+              .forEach((kind, name) -> names.put(kind, name == null ? "<default>" : name));
+          quotas.forEach(
+              (kind, value) -> found.put(Contents.QUOTA + kind + " of " + names, value.toString()));
+        });
   }
 
   private void readAccounts() throws UnansweredException, InterruptedException {
     AdminFutures.get(admin.describeUserScramCredentials().all(), "listing users", deadline)
-        .forEach(
-            (user, description) ->
-                found.put(
-                    Contents.USER + user,
-                    description.credentialInfos().stream()
-                        .map(each -> each.mechanism() + "/" + each.iterations())
-                        .sorted()
-                        .toList()
-                        .toString()));
+        .forEach((user, description) ->
+            found.put(
+                Contents.USER + user,
+                description.credentialInfos().stream()
+                    .map(each -> each.mechanism() + "/" + each.iterations())
+                    .sorted()
+                    .toList()
+                    .toString()));
     found.remove(Contents.USER + PlaceholderUser.NAME);
     KafkaFuture<Collection<AclBinding>> rights = admin.describeAcls(AclBindingFilter.ANY).values();
     AdminFutures.await(rights, "listing ACLs", SecurityDisabledException.class, deadline);

@@ -83,10 +83,9 @@ public final class ClusterSettings {
       List<AlterConfigOp> operations = new ArrayList<>();
       query
           .defaults()
-          .forEach(
-              (name, value) ->
-                  operations.add(
-                      new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+          .forEach((name, value) ->
+              operations.add(
+                  new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
       Void unused =
           AdminFutures.get(
               admin.incrementalAlterConfigs(Map.of(DEFAULTS, operations)).all(),
@@ -158,15 +157,14 @@ public final class ClusterSettings {
       throws UnansweredException, InterruptedException {
     Map<String, FeatureUpdate> updates = new HashMap<>();
     Map<String, Short> present = wanted.isEmpty() ? Map.of() : features();
-    wanted.forEach(
-        (name, level) -> {
-          short target = Short.parseShort(level);
-          short now = present.getOrDefault(name, (short) 0);
-          if (target != now) {
-            UpgradeType type = target > now ? UpgradeType.UPGRADE : UpgradeType.SAFE_DOWNGRADE;
-            updates.put(name, new FeatureUpdate(target, type));
-          }
-        });
+    wanted.forEach((name, level) -> {
+      short target = Short.parseShort(level);
+      short now = present.getOrDefault(name, (short) 0);
+      if (target != now) {
+        UpgradeType type = target > now ? UpgradeType.UPGRADE : UpgradeType.SAFE_DOWNGRADE;
+        updates.put(name, new FeatureUpdate(target, type));
+      }
+    });
     return updates;
   }
 
@@ -179,13 +177,12 @@ public final class ClusterSettings {
   private static void requireSame(Map<String, Integer> before, Map<String, Integer> after)
       throws UnansweredException {
     List<String> changed = new ArrayList<>();
-    after.forEach(
-        (topic, value) -> {
-          Integer old = before.get(topic);
-          if (old != null && !old.equals(value)) {
-            changed.add(topic + " from " + old + " to " + value);
-          }
-        });
+    after.forEach((topic, value) -> {
+      Integer old = before.get(topic);
+      if (old != null && !old.equals(value)) {
+        changed.add(topic + " from " + old + " to " + value);
+      }
+    });
     if (!changed.isEmpty()) {
       throw new UnansweredException(
           "the features were changed, and "

@@ -172,16 +172,15 @@ public final class ConsumerLagReader {
       throws UnansweredException, InterruptedException {
     List<TopicPartition> wanted = new ArrayList<>();
     for (Map<String, Map<Integer, Long>> offsets : groups) {
-      offsets.forEach(
-          (topic, byNumber) -> {
-            for (int number : byNumber.keySet()) {
-              Partition partition = partition(topic, number);
-              if (partition != null && partition.hasLeader && !partition.isRequested) {
-                partition.isRequested = true;
-                wanted.add(new TopicPartition(topic, number));
-              }
-            }
-          });
+      offsets.forEach((topic, byNumber) -> {
+        for (int number : byNumber.keySet()) {
+          Partition partition = partition(topic, number);
+          if (partition != null && partition.hasLeader && !partition.isRequested) {
+            partition.isRequested = true;
+            wanted.add(new TopicPartition(topic, number));
+          }
+        }
+      });
     }
     List<Class<? extends Exception>> deleted = List.of(UnknownTopicOrPartitionException.class);
     pages.offsets(
@@ -219,24 +218,22 @@ public final class ConsumerLagReader {
     Map<String, Long> lag = new LinkedHashMap<>();
     Map<String, Long> missed = new LinkedHashMap<>();
     Map<String, Long> waiting = new LinkedHashMap<>();
-    committed.forEach(
-        (topic, byNumber) ->
-            byNumber.forEach(
-                (number, stored) -> {
-                  Partition partition = partition(topic, number);
-                  if (partition != null && !partition.hasLeader) {
-                    unread.add(name);
-                  } else if (partition != null && partition.end >= 0) {
-                    Long left = counted.getOrDefault(topic, Map.of()).get(number);
-                    long offset = left == null ? stored : partition.end - left;
-                    long next = Math.max(offset, partition.start);
-                    lag.merge(topic, Math.max(0, partition.end - next), Long::sum);
-                    missed.merge(topic, next - offset, Long::sum);
-                    if (offset == partition.stable && offset < partition.end) {
-                      waiting.merge(topic, partition.end - offset, Long::sum);
-                    }
-                  }
-                }));
+    committed.forEach((topic, byNumber) ->
+        byNumber.forEach((number, stored) -> {
+          Partition partition = partition(topic, number);
+          if (partition != null && !partition.hasLeader) {
+            unread.add(name);
+          } else if (partition != null && partition.end >= 0) {
+            Long left = counted.getOrDefault(topic, Map.of()).get(number);
+            long offset = left == null ? stored : partition.end - left;
+            long next = Math.max(offset, partition.start);
+            lag.merge(topic, Math.max(0, partition.end - next), Long::sum);
+            missed.merge(topic, next - offset, Long::sum);
+            if (offset == partition.stable && offset < partition.end) {
+              waiting.merge(topic, partition.end - offset, Long::sum);
+            }
+          }
+        }));
     if (!waiting.isEmpty()) {
       held.add(new Group(name, sum(waiting), 0, largest(waiting)));
     }

@@ -50,9 +50,8 @@ record StoredAccounts(
     Map<String, List<ScramCredentialInfo>> passwords = new TreeMap<>();
     users.forEach((user, description) -> passwords.put(user, description.credentialInfos()));
     PlaceholderUser placeholder = PlaceholderUser.of(passwords);
-    passwords.replaceAll(
-        (user, kinds) ->
-            kinds.stream().filter(each -> !PlaceholderUser.isRemoved(user, each)).toList());
+    passwords.replaceAll((user, kinds) ->
+        kinds.stream().filter(each -> !PlaceholderUser.isRemoved(user, each)).toList());
     passwords.values().removeIf(List::isEmpty);
     passwords.remove(PlaceholderUser.NAME);
     Set<AclBinding> acls = new HashSet<>(WriteBlocks.without(all));

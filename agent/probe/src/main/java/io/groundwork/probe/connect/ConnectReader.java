@@ -64,9 +64,8 @@ public final class ConnectReader {
     JsonValue states = client.get("/connectors?expand=status");
     Map<String, ConnectorState> byName = new TreeMap<>();
     all.members()
-        .forEach(
-            (name, each) ->
-                byName.put(name, connector(each.get("info"), states.get(name).get("status"))));
+        .forEach((name, each) ->
+            byName.put(name, connector(each.get("info"), states.get(name).get("status"))));
     return new ConnectAnswer.Connectors(byName);
   }
 

@@ -62,10 +62,9 @@ public final class TokenLogins {
     }
     try {
       return refusal(query.listener(), token, deadline)
-          .<Answer>map(
-              why ->
-                  new Answer.Failure(
-                      "the broker refuses the token of " + request.id() + ": " + why, false))
+          .<Answer>map(why ->
+              new Answer.Failure(
+                  "the broker refuses the token of " + request.id() + ": " + why, false))
           .orElseGet(() -> new Answer.Text("a token of " + request.id() + " logs in"));
     } catch (IOException e) {
       return new Answer.Failure(SaslConnection.describe(query.listener(), e), false);

@@ -71,16 +71,15 @@ record ClientWatch(MirrorSelection selection, ClusterClient source, ClusterClien
     SortedMap<String, String> committed = new TreeMap<>();
     groups
         .committed(groups.selected(selection), selection::hasTopic)
-        .forEach(
-            (group, offsets) ->
-                committed.put(
-                    group,
-                    hash(
-                        offsets.entrySet().stream()
-                            .map(each -> each.getKey() + "=" + each.getValue().offset())
-                            .sorted()
-                            .toList()
-                            .toString())));
+        .forEach((group, offsets) ->
+            committed.put(
+                group,
+                hash(
+                    offsets.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue().offset())
+                        .sorted()
+                        .toList()
+                        .toString())));
     return new Snapshot(topics, committed, open);
   }
 

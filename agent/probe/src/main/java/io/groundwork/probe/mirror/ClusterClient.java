@@ -143,10 +143,9 @@ final class ClusterClient implements AutoCloseable {
 
   static List<TopicPartition> partitions(Collection<TopicDescription> topics) {
     return topics.stream()
-        .flatMap(
-            topic ->
-                IntStream.range(0, topic.partitions().size())
-                    .mapToObj(i -> new TopicPartition(topic.name(), i)))
+        .flatMap(topic ->
+            IntStream.range(0, topic.partitions().size())
+                .mapToObj(i -> new TopicPartition(topic.name(), i)))
         .toList();
   }
 
@@ -160,9 +159,8 @@ final class ClusterClient implements AutoCloseable {
         offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     Map<TopicPartition, Bounds> bounds = new HashMap<>();
     offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED)
-        .forEach(
-            (partition, end) ->
-                bounds.put(partition, new Bounds(starts.getOrDefault(partition, end), end)));
+        .forEach((partition, end) ->
+            bounds.put(partition, new Bounds(starts.getOrDefault(partition, end), end)));
     return bounds;
   }
 

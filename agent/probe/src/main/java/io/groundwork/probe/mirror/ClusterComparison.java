@@ -226,27 +226,22 @@ final class ClusterComparison {
     var committed = groups.committed(groups.selected(selection), selection::hasTopic);
     var arrived =
         new GroupOffsets(target).committed(List.copyOf(committed.keySet()), selection::writes);
-    committed.forEach(
-        (group, offsets) -> {
-          Set<String> topics = new HashSet<>();
-          offsets.keySet().stream()
-              .filter(each -> !bounds(each).isEmpty() || !boundsHere(each).isEmpty())
-              .forEach(each -> topics.add(here(each).topic()));
-          arrived
-              .getOrDefault(group, Map.of())
-              .keySet()
-              .forEach(each -> topics.remove(each.topic()));
-          var own = checkpoints.getOrDefault(group, Map.of());
-          boolean isRewound =
-              offsets.entrySet().stream()
-                  .anyMatch(
-                      each ->
-                          Stream.ofNullable(own.get(here(each.getKey())))
-                              .anyMatch(last -> last.source() > each.getValue().offset()));
-          if (!topics.isEmpty() || isRewound) {
-            add(Flaw.GROUP_MISSING, group);
-          }
-        });
+    committed.forEach((group, offsets) -> {
+      Set<String> topics = new HashSet<>();
+      offsets.keySet().stream()
+          .filter(each -> !bounds(each).isEmpty() || !boundsHere(each).isEmpty())
+          .forEach(each -> topics.add(here(each).topic()));
+      arrived.getOrDefault(group, Map.of()).keySet().forEach(each -> topics.remove(each.topic()));
+      var own = checkpoints.getOrDefault(group, Map.of());
+      boolean isRewound =
+          offsets.entrySet().stream()
+              .anyMatch(each ->
+                  Stream.ofNullable(own.get(here(each.getKey())))
+                      .anyMatch(last -> last.source() > each.getValue().offset()));
+      if (!topics.isEmpty() || isRewound) {
+        add(Flaw.GROUP_MISSING, group);
+      }
+    });
     List<String> others =
         groups.notCarried(selection, selected).stream().map(TopicContents.Reader::group).toList();
     others.forEach(name -> add(Flaw.GROUP_NOT_CARRIED, name));

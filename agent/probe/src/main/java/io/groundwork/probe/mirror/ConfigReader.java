@@ -39,9 +39,8 @@ public final class ConfigReader {
                               .add(name));
               return new MirrorAnswer.Configs(
                   topicsByConfigs.entrySet().stream()
-                      .map(
-                          each ->
-                              new MirrorAnswer.Configs.TopicGroup(each.getKey(), each.getValue()))
+                      .map(each ->
+                          new MirrorAnswer.Configs.TopicGroup(each.getKey(), each.getValue()))
                       .toList());
             });
   }

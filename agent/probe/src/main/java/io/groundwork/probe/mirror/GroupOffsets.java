@@ -45,11 +45,10 @@ record GroupOffsets(ClusterClient cluster) {
       throws UnansweredException, InterruptedException {
     List<GroupListing> others =
         cluster.groups().stream()
-            .filter(
-                group ->
-                    selection.hasGroup(group.groupId())
-                        && GroupKind.of(group) != GroupKind.CONSUMER
-                        && GroupKind.of(group) != GroupKind.WORKERS)
+            .filter(group ->
+                selection.hasGroup(group.groupId())
+                    && GroupKind.of(group) != GroupKind.CONSUMER
+                    && GroupKind.of(group) != GroupKind.WORKERS)
             .toList();
     return new ReadingGroups(cluster.admin(), cluster.deadline())
         .of(topics, others).values().stream().flatMap(List::stream).toList();
@@ -73,13 +72,11 @@ record GroupOffsets(ClusterClient cluster) {
               .entrySet()) {
         group
             .getValue()
-            .forEach(
-                (partition, offset) -> {
-                  if (offset != null && offset.offset() >= 0 && topics.test(partition.topic())) {
-                    all.computeIfAbsent(group.getKey(), name -> new HashMap<>())
-                        .put(partition, offset);
-                  }
-                });
+            .forEach((partition, offset) -> {
+              if (offset != null && offset.offset() >= 0 && topics.test(partition.topic())) {
+                all.computeIfAbsent(group.getKey(), name -> new HashMap<>()).put(partition, offset);
+              }
+            });
       }
     }
     return all;
@@ -96,11 +93,10 @@ record GroupOffsets(ClusterClient cluster) {
     for (var group : cluster.admin().describeConsumerGroups(groups).describedGroups().entrySet()) {
       if (cluster.succeeds(group.getValue(), "describing groups", GroupIdNotFoundException.class)
           && cluster.get(group.getValue(), "describing groups").members().stream()
-              .anyMatch(
-                  member ->
-                      readers.contains(group.getKey())
-                          || member.assignment().topicPartitions().stream()
-                              .anyMatch(each -> topics.test(each.topic())))) {
+              .anyMatch(member ->
+                  readers.contains(group.getKey())
+                      || member.assignment().topicPartitions().stream()
+                          .anyMatch(each -> topics.test(each.topic())))) {
         active.add(group.getKey());
       }
     }

@@ -129,13 +129,9 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
     Map<TopicPartition, Map<String, OffsetAndMetadata>> readers = new HashMap<>();
     groups
         .committed(groups.selected(selection), topics)
-        .forEach(
-            (group, offsets) ->
-                offsets.forEach(
-                    (partition, offset) ->
-                        readers
-                            .computeIfAbsent(partition, each -> new TreeMap<>())
-                            .put(group, offset)));
+        .forEach((group, offsets) ->
+            offsets.forEach((partition, offset) ->
+                readers.computeIfAbsent(partition, each -> new TreeMap<>()).put(group, offset)));
     return readers;
   }
 
@@ -148,18 +144,14 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
       Map<TopicPartition, Map<String, OffsetAndMetadata>> here)
       throws UnansweredException, InterruptedException {
     Map<TopicPartition, Set<String>> onlyHere = new HashMap<>();
-    here.forEach(
-        (copy, offsets) ->
-            offsets.keySet().stream()
-                .filter(group -> !there.getOrDefault(original(copy), Map.of()).containsKey(group))
-                .forEach(
-                    group -> onlyHere.computeIfAbsent(copy, each -> new TreeSet<>()).add(group)));
+    here.forEach((copy, offsets) ->
+        offsets.keySet().stream()
+            .filter(group -> !there.getOrDefault(original(copy), Map.of()).containsKey(group))
+            .forEach(group -> onlyHere.computeIfAbsent(copy, each -> new TreeSet<>()).add(group)));
     if (!onlyHere.isEmpty()) {
       var checkpoints = new MirrorMakerTopics(target, selection).checkpoints(Long.MAX_VALUE);
-      onlyHere.forEach(
-          (copy, groups) ->
-              groups.removeIf(
-                  group -> !checkpoints.getOrDefault(group, Map.of()).containsKey(copy)));
+      onlyHere.forEach((copy, groups) ->
+          groups.removeIf(group -> !checkpoints.getOrDefault(group, Map.of()).containsKey(copy)));
     }
     return onlyHere;
   }
@@ -194,14 +186,10 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
         .filter(selection::hasGroup)
         .forEach(group -> checkpoints.putIfAbsent(group, Map.of()));
     Map<String, Set<String>> readers = new HashMap<>();
-    checkpoints.forEach(
-        (group, own) ->
-            own.keySet()
-                .forEach(
-                    each ->
-                        readers
-                            .computeIfAbsent(each.topic(), topic -> new HashSet<>())
-                            .add(group)));
+    checkpoints.forEach((group, own) ->
+        own.keySet()
+            .forEach(each ->
+                readers.computeIfAbsent(each.topic(), topic -> new HashSet<>()).add(group)));
     boolean takesPrecautions = (long) checkpoints.size() * bounds.size() <= MOST_PRECAUTIONS;
     return page(
         bounds.keySet(),
@@ -209,19 +197,18 @@ record GroupTranslation(MirrorSelection selection, ClusterClient target) {
         copy -> {
           Bounds here = Objects.requireNonNull(bounds.get(copy));
           List<GroupPosition> positions = new ArrayList<>();
-          checkpoints.forEach(
-              (group, own) -> {
-                Checkpoint last = own.get(copy);
-                if (own.isEmpty() || readers.getOrDefault(copy.topic(), Set.of()).contains(group)) {
-                  Place place =
-                      CheckpointPlace.of(
-                          last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
-                  positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
-                } else if (takesPrecautions) {
-                  positions.add(
-                      position(group, copy, "", new Place(here.start(), 0, Basis.PRECAUTION)));
-                }
-              });
+          checkpoints.forEach((group, own) -> {
+            Checkpoint last = own.get(copy);
+            if (own.isEmpty() || readers.getOrDefault(copy.topic(), Set.of()).contains(group)) {
+              Place place =
+                  CheckpointPlace.of(
+                      last, pairs.getOrDefault(original(copy), OffsetPairs.NONE), here);
+              positions.add(position(group, copy, last == null ? "" : last.metadata(), place));
+            } else if (takesPrecautions) {
+              positions.add(
+                  position(group, copy, "", new Place(here.start(), 0, Basis.PRECAUTION)));
+            }
+          });
           return positions;
         });
   }

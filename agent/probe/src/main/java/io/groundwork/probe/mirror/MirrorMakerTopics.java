@@ -68,12 +68,10 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
     Map<TopicPartition, OffsetPair> pairs = lastPairs(RECENT);
     Map<TopicPartition, ClusterClient.Bounds> ranges =
         target.bounds(target.topics(selection::writes).values());
-    ranges.replaceAll(
-        (copy, all) -> {
-          long last = pairs.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target();
-          return new ClusterClient.Bounds(
-              Math.max(all.start(), last), Math.min(all.end(), last + 1));
-        });
+    ranges.replaceAll((copy, all) -> {
+      long last = pairs.getOrDefault(copy, OffsetPair.BEFORE_FIRST).target();
+      return new ClusterClient.Bounds(Math.max(all.start(), last), Math.min(all.end(), last + 1));
+    });
     AtomicLong newest = new AtomicLong(-1);
     target.read(
         ranges,
@@ -131,9 +129,8 @@ record MirrorMakerTopics(ClusterClient target, MirrorSelection selection) {
       throws UnansweredException, InterruptedException {
     Map<TopicPartition, ClusterClient.Bounds> ranges =
         target.bounds(target.topics(topic::equals).values());
-    ranges.replaceAll(
-        (partition, all) ->
-            new ClusterClient.Bounds(Math.max(all.start(), all.end() - most), all.end()));
+    ranges.replaceAll((partition, all) ->
+        new ClusterClient.Bounds(Math.max(all.start(), all.end() - most), all.end()));
     return ranges;
   }
 

@@ -66,9 +66,8 @@ final class MirrorProgress {
       throws UnansweredException {
     long now = System.currentTimeMillis();
     Map<TopicPartition, ClusterClient.Bounds> rest = new HashMap<>(bounds);
-    rest.replaceAll(
-        (partition, all) ->
-            new ClusterClient.Bounds(Math.max(all.start(), copied(partition) + 1), all.end()));
+    rest.replaceAll((partition, all) ->
+        new ClusterClient.Bounds(Math.max(all.start(), copied(partition) + 1), all.end()));
     Map<TopicPartition, Long> messages = new HashMap<>();
     List<Long> ages = new ArrayList<>(List.of(0L));
     source.read(

@@ -85,16 +85,15 @@ public record MirrorQueries(QueryDeadline deadline) {
     List<Callable<Boolean>> attempts = new ArrayList<>();
     for (String server : servers.split(",", -1)) {
       int colon = server.lastIndexOf(':');
-      attempts.add(
-          () -> {
-            try (Socket socket = new Socket()) {
-              socket.connect(
-                  new InetSocketAddress(
-                      server.substring(0, colon), Integer.parseInt(server.substring(colon + 1))),
-                  CONNECT_MILLIS);
-              return true;
-            }
-          });
+      attempts.add(() -> {
+        try (Socket socket = new Socket()) {
+          socket.connect(
+              new InetSocketAddress(
+                  server.substring(0, colon), Integer.parseInt(server.substring(colon + 1))),
+              CONNECT_MILLIS);
+          return true;
+        }
+      });
     }
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
@@ -131,9 +130,8 @@ public record MirrorQueries(QueryDeadline deadline) {
               (name, each) -> name.equals(selection.name()) ? each : each.withoutTopicIds());
           MirrorRecord own = records.get(selection.name());
           var added =
-              target.topics(
-                  topic ->
-                      selection.writes(topic) && (own == null || !own.selection().writes(topic)));
+              target.topics(topic ->
+                  selection.writes(topic) && (own == null || !own.selection().writes(topic)));
           Set<String> foreign = new HashSet<>();
           target.bounds(added.values()).entrySet().stream()
               .filter(each -> !each.getValue().isEmpty())
@@ -203,17 +201,15 @@ public record MirrorQueries(QueryDeadline deadline) {
           }
           return new MirrorAnswer.Acls(
               source.get(entries, "listing ACLs").stream()
-                  .filter(
-                      each ->
-                          each.entry().permissionType() == AclPermissionType.ALLOW
-                              && concerns(query.selection(), each.pattern()))
-                  .map(
-                      each ->
-                          new KafkaAcl(
-                              each.entry().principal().replaceFirst("^User:", ""),
-                              each.entry().operation().name(),
-                              each.pattern().resourceType().name(),
-                              WriteBlocks.text(each.pattern())))
+                  .filter(each ->
+                      each.entry().permissionType() == AclPermissionType.ALLOW
+                          && concerns(query.selection(), each.pattern()))
+                  .map(each ->
+                      new KafkaAcl(
+                          each.entry().principal().replaceFirst("^User:", ""),
+                          each.entry().operation().name(),
+                          each.pattern().resourceType().name(),
+                          WriteBlocks.text(each.pattern())))
                   .limit(MirrorAnswer.Acls.MOST)
                   .toList());
         });

@@ -164,9 +164,8 @@ final class OffsetTranslation {
   /** With forgotten keys, the partner may be the copy of an equal, later message. */
   private void settleAfter(LoggedMessage copy) {
     if (!hasTooManyKeys) {
-      waiting.forEach(
-          (offset, needed) ->
-              places.put(offset, new Place(copy.offset() + 1, passed - needed, Basis.COMPARED)));
+      waiting.forEach((offset, needed) ->
+          places.put(offset, new Place(copy.offset() + 1, passed - needed, Basis.COMPARED)));
       waiting.clear();
       isUnknown = false;
     }

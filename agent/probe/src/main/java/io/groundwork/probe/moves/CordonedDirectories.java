@@ -62,14 +62,12 @@ public record CordonedDirectories(Admin admin, QueryDeadline deadline) {
       throws UnansweredException, InterruptedException {
     Map<ConfigResource, Config> settings = settings(brokers);
     return brokers.stream()
-        .filter(
-            id -> {
-              Config own = Objects.requireNonNull(settings.get(resource(id)));
-              Set<String> cordoned = list(own, Cordon.SETTING);
-              return cordoned.isEmpty()
-                  || !(cordoned.contains(Cordon.ALL)
-                      || cordoned.containsAll(list(own, "log.dirs")));
-            })
+        .filter(id -> {
+          Config own = Objects.requireNonNull(settings.get(resource(id)));
+          Set<String> cordoned = list(own, Cordon.SETTING);
+          return cordoned.isEmpty()
+              || !(cordoned.contains(Cordon.ALL) || cordoned.containsAll(list(own, "log.dirs")));
+        })
         .toList();
   }
 

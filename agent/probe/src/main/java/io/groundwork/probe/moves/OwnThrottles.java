@@ -72,11 +72,10 @@ public final class OwnThrottles {
   private static List<String> hiddenOfOthers(
       Map<Integer, List<ConfigEntry>> rates, Collection<TopicThrottle> topics) {
     List<String> hidden = new ArrayList<>();
-    rates.forEach(
-        (id, all) ->
-            all.stream()
-                .filter(e -> e.value() == null)
-                .forEach(e -> hidden.add(ThrottleRates.entry(id, e))));
+    rates.forEach((id, all) ->
+        all.stream()
+            .filter(e -> e.value() == null)
+            .forEach(e -> hidden.add(ThrottleRates.entry(id, e))));
     Set<String> recorded = new HashSet<>();
     for (TopicThrottle topic : topics) {
       recorded.addAll(topic.sources().own());
@@ -104,12 +103,10 @@ public final class OwnThrottles {
     Map<String, TopicThrottle> topics = topics(rates, moves.keySet());
     List<String> hidden = hiddenOfOthers(rates, topics.values());
     Map<ConfigResource, Collection<AlterConfigOp>> lists = new HashMap<>();
-    topics.forEach(
-        (name, topic) ->
-            lists.put(
-                new ConfigResource(ConfigResource.Type.TOPIC, name),
-                changes(
-                    topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
+    topics.forEach((name, topic) ->
+        lists.put(
+            new ConfigResource(ConfigResource.Type.TOPIC, name),
+            changes(topic, moves.getOrDefault(name, List.of()), query.keepsWritable(), hidden)));
     int changed = alterRates(ThrottleRates.rateChanges(rates, hidden, query, OpType.SET));
     changed += alter(lists);
     changed += alterRates(ThrottleRates.rateChanges(rates, hidden, query, OpType.DELETE));
@@ -176,11 +173,10 @@ public final class OwnThrottles {
   /** Returns the replicas that they add. */
   private static List<String> targets(List<PartitionMove> moves) {
     return moves.stream()
-        .flatMap(
-            move ->
-                move.to().stream()
-                    .filter(id -> !move.from().contains(id))
-                    .map(id -> move.number() + ":" + id))
+        .flatMap(move ->
+            move.to().stream()
+                .filter(id -> !move.from().contains(id))
+                .map(id -> move.number() + ":" + id))
         .toList();
   }
 
@@ -216,15 +212,14 @@ public final class OwnThrottles {
     Map<Integer, List<ConfigEntry>> rates = new TreeMap<>();
     new RunningBrokers(admin, deadline)
         .settings()
-        .forEach(
-            (id, config) ->
-                rates.put(
-                    id,
-                    config.entries().stream()
-                        .filter(entry -> ThrottleRates.RATES.contains(entry.name()))
-                        .filter(entry -> entry.source() != ConfigSource.DEFAULT_CONFIG)
-                        .filter(entry -> entry.source() != ConfigSource.STATIC_BROKER_CONFIG)
-                        .toList()));
+        .forEach((id, config) ->
+            rates.put(
+                id,
+                config.entries().stream()
+                    .filter(entry -> ThrottleRates.RATES.contains(entry.name()))
+                    .filter(entry -> entry.source() != ConfigSource.DEFAULT_CONFIG)
+                    .filter(entry -> entry.source() != ConfigSource.STATIC_BROKER_CONFIG)
+                    .toList()));
     return rates;
   }
 

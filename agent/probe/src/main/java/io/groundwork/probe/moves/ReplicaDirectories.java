@@ -52,14 +52,10 @@ public final class ReplicaDirectories {
     List<StoredReplica> replicas = new ArrayList<>();
     directory
         .replicaInfos()
-        .forEach(
-            (partition, replica) ->
-                replicas.add(
-                    new StoredReplica(
-                        partition.topic(),
-                        partition.partition(),
-                        replica.size(),
-                        replica.isFuture())));
+        .forEach((partition, replica) ->
+            replicas.add(
+                new StoredReplica(
+                    partition.topic(), partition.partition(), replica.size(), replica.isFuture())));
     replicas.sort(
         Comparator.comparing(StoredReplica::topic).thenComparingInt(StoredReplica::number));
     return replicas;

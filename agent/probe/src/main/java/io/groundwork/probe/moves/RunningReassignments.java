@@ -40,9 +40,8 @@ public final class RunningReassignments {
     return new RunningBrokers(admin, deadline)
         .settings().values().stream()
             .flatMap(config -> config.entries().stream())
-            .filter(
-                entry ->
-                    ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
+            .filter(entry ->
+                ThrottleRates.REPLICATION_RATES.contains(entry.name()) && entry.value() != null)
             .mapToLong(entry -> Long.parseLong(entry.value().strip()))
             .filter(rate -> rate != Long.MAX_VALUE)
             .min();

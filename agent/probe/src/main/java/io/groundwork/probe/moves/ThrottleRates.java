@@ -62,20 +62,19 @@ final class ThrottleRates {
     }
     String rate = Long.toString(query.bytesPerSecond() / 1000 * 1000 + SetOwnThrottles.RATE_ENDING);
     Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-    rates.forEach(
-        (id, present) -> {
-          List<AlterConfigOp> operations = new ArrayList<>();
-          for (String name : RATES) {
-            boolean isWanted =
-                (name.equals(DIRECTORY_RATE) ? query.movingWithin() : copying).contains(id);
-            List<ConfigEntry> set = present.stream().filter(e -> e.name().equals(name)).toList();
-            boolean isOurs = set.stream().allMatch(each -> isOwnRate(id, each, hidden));
-            if (isOurs && (type == OpType.SET ? isWanted : !isWanted && !set.isEmpty())) {
-              operations.add(operation(name, isWanted ? rate : ""));
-            }
-          }
-          changes.put(new ConfigResource(ConfigResource.Type.BROKER, id.toString()), operations);
-        });
+    rates.forEach((id, present) -> {
+      List<AlterConfigOp> operations = new ArrayList<>();
+      for (String name : RATES) {
+        boolean isWanted =
+            (name.equals(DIRECTORY_RATE) ? query.movingWithin() : copying).contains(id);
+        List<ConfigEntry> set = present.stream().filter(e -> e.name().equals(name)).toList();
+        boolean isOurs = set.stream().allMatch(each -> isOwnRate(id, each, hidden));
+        if (isOurs && (type == OpType.SET ? isWanted : !isWanted && !set.isEmpty())) {
+          operations.add(operation(name, isWanted ? rate : ""));
+        }
+      }
+      changes.put(new ConfigResource(ConfigResource.Type.BROKER, id.toString()), operations);
+    });
     return changes;
   }
 
@@ -97,9 +96,8 @@ final class ThrottleRates {
 
   private static boolean has(List<ConfigEntry> rates, String name) {
     return rates.stream()
-        .anyMatch(
-            rate ->
-                rate.name().equals(name) && rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG);
+        .anyMatch(rate ->
+            rate.name().equals(name) && rate.source() == ConfigSource.DYNAMIC_BROKER_CONFIG);
   }
 
   /** Returns the operation that sets a value, or removes the setting if the value is empty. */

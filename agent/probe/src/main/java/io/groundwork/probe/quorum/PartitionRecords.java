@@ -71,12 +71,11 @@ final class PartitionRecords {
   /** Returns the partition epochs by topic and partition. */
   Map<String, Map<Integer, Integer>> partitionEpochs() {
     Map<String, Map<Integer, Integer>> byName = new TreeMap<>();
-    names.forEach(
-        (id, name) -> {
-          Map<Integer, Integer> epochs = new TreeMap<>();
-          partitions(id).forEach((number, each) -> epochs.put(number, each.partitionEpoch()));
-          byName.put(name, epochs);
-        });
+    names.forEach((id, name) -> {
+      Map<Integer, Integer> epochs = new TreeMap<>();
+      partitions(id).forEach((number, each) -> epochs.put(number, each.partitionEpoch()));
+      byName.put(name, epochs);
+    });
     return byName;
   }
 
@@ -88,16 +87,14 @@ final class PartitionRecords {
 
   KafkaState state() {
     Map<String, KnownPartition> all = new TreeMap<>();
-    names.forEach(
-        (id, name) -> {
-          String topicId = id.toString();
-          partitions(id)
-              .forEach(
-                  (number, each) ->
-                      all.put(
-                          name + "-" + number,
-                          new KnownPartition(topicId, each.leaderEpoch(), each.inSync())));
-        });
+    names.forEach((id, name) -> {
+      String topicId = id.toString();
+      partitions(id)
+          .forEach((number, each) ->
+              all.put(
+                  name + "-" + number,
+                  new KnownPartition(topicId, each.leaderEpoch(), each.inSync())));
+    });
     return new KafkaState("", all, nextProducerId, false);
   }
 }

@@ -76,26 +76,25 @@ public final class QuorumChanges {
   /** Makes a running controller a voter once it has caught up. */
   public Answer.Text add(KafkaQuery.AddVoter query)
       throws UnansweredException, InterruptedException {
-    return repeat(
-        info -> {
-          Answer.Quorum quorum = quorum(info);
-          Optional<QuorumMember> voter = find(quorum.voters(), query.id());
-          if (voter.isPresent() && voter.get().directory().equals(query.directory())) {
-            return true;
-          }
-          RaftVoterEndpoint endpoint = endpoint(query);
-          requireListener(info, query);
-          if (quorum.observers().stream().noneMatch(member -> isReady(member, query))) {
-            throw new UnansweredException(
-                "controller " + query.id() + " has not caught up with the active one", false);
-          }
-          Void unused =
-              voter.isPresent()
-                  ? AdminFutures.get(
-                      remove(voter.get()), "removing the voter with the former disk", deadline)
-                  : AdminFutures.get(addition(query, endpoint), "adding the voter", deadline);
-          return false;
-        });
+    return repeat(info -> {
+      Answer.Quorum quorum = quorum(info);
+      Optional<QuorumMember> voter = find(quorum.voters(), query.id());
+      if (voter.isPresent() && voter.get().directory().equals(query.directory())) {
+        return true;
+      }
+      RaftVoterEndpoint endpoint = endpoint(query);
+      requireListener(info, query);
+      if (quorum.observers().stream().noneMatch(member -> isReady(member, query))) {
+        throw new UnansweredException(
+            "controller " + query.id() + " has not caught up with the active one", false);
+      }
+      Void unused =
+          voter.isPresent()
+              ? AdminFutures.get(
+                  remove(voter.get()), "removing the voter with the former disk", deadline)
+              : AdminFutures.get(addition(query, endpoint), "adding the voter", deadline);
+      return false;
+    });
   }
 
   /**
@@ -126,14 +125,13 @@ public final class QuorumChanges {
   /** Removes a controller from the voters. */
   public Answer.Text remove(KafkaQuery.RemoveVoter query)
       throws UnansweredException, InterruptedException {
-    return repeat(
-        info -> {
-          Optional<QuorumMember> voter = find(quorum(info).voters(), query.id());
-          if (voter.isPresent()) {
-            Void unused = AdminFutures.get(remove(voter.get()), "removing the voter", deadline);
-          }
-          return voter.isEmpty();
-        });
+    return repeat(info -> {
+      Optional<QuorumMember> voter = find(quorum(info).voters(), query.id());
+      if (voter.isPresent()) {
+        Void unused = AdminFutures.get(remove(voter.get()), "removing the voter", deadline);
+      }
+      return voter.isEmpty();
+    });
   }
 
   /** One attempt at a change of the voters. */

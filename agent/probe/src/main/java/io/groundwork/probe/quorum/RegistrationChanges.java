@@ -122,9 +122,8 @@ public final class RegistrationChanges {
   private static boolean isUnsupported(KafkaFuture<Void> request) {
     return request
         .toCompletionStage()
-        .handle(
-            (none, error) ->
-                error != null && ClientErrors.root(error) instanceof UnsupportedVersionException)
+        .handle((none, error) ->
+            error != null && ClientErrors.root(error) instanceof UnsupportedVersionException)
         .toCompletableFuture()
         .getNow(false);
   }

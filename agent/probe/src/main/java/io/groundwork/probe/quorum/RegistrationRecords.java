@@ -74,14 +74,11 @@ public final class RegistrationRecords {
 
   public ClusterAnswer.Registrations answer() {
     Map<Integer, Map<String, Integer>> supported = new TreeMap<>();
-    controllers.forEach(
-        (id, record) -> {
-          Map<String, Integer> levels = new TreeMap<>();
-          record
-              .features()
-              .forEach(each -> levels.put(each.name(), (int) each.maxSupportedVersion()));
-          supported.put(id, levels);
-        });
+    controllers.forEach((id, record) -> {
+      Map<String, Integer> levels = new TreeMap<>();
+      record.features().forEach(each -> levels.put(each.name(), (int) each.maxSupportedVersion()));
+      supported.put(id, levels);
+    });
     Map<Integer, List<String>> names = new TreeMap<>();
     settings.forEach((id, own) -> names.put(id, List.copyOf(own)));
     names.values().removeIf(List::isEmpty);

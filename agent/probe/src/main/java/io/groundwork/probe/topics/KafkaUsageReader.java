@@ -96,14 +96,13 @@ public final class KafkaUsageReader {
   /** Asks only the leaders that have answered before. */
   private Map<String, Map<Integer, Long>> offsets(OffsetSpec which) throws InterruptedException {
     List<TopicPartition> led = new ArrayList<>();
-    topics.forEach(
-        (name, topic) -> {
-          for (int number = 0; number < topic.partitions().size(); number++) {
-            if (sizes.containsKey(topic.partitions().get(number).leader())) {
-              led.add(new TopicPartition(name, number));
-            }
-          }
-        });
+    topics.forEach((name, topic) -> {
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        if (sizes.containsKey(topic.partitions().get(number).leader())) {
+          led.add(new TopicPartition(name, number));
+        }
+      }
+    });
     Map<String, Map<Integer, Long>> offsets = new HashMap<>();
     int unread = 0;
     for (List<TopicPartition> page : AdminPages.split(led, TOGETHER)) {
@@ -131,12 +130,11 @@ public final class KafkaUsageReader {
     for (TopicState.Partition partition : topic.partitions()) {
       int number = partitions.size();
       Map<Integer, Long> bytes = new TreeMap<>();
-      sizes.forEach(
-          (broker, of) -> {
-            if (partition.replicas().contains(broker) || partition.inSync().contains(broker)) {
-              bytes.put(broker, of.of(broker, name, number));
-            }
-          });
+      sizes.forEach((broker, of) -> {
+        if (partition.replicas().contains(broker) || partition.inSync().contains(broker)) {
+          bytes.put(broker, of.of(broker, name, number));
+        }
+      });
       partitions.add(
           new PartitionUsage(partition, bytes, ends.getOrDefault(name, Map.of()).get(number)));
     }

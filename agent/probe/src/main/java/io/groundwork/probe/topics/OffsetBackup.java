@@ -141,33 +141,30 @@ public record OffsetBackup(Admin admin, QueryDeadline deadline) {
       Map<String, Map<Integer, Long>> present)
       throws UnansweredException, InterruptedException {
     Map<String, Map<Integer, String>> metadata = new TreeMap<>();
-    committed.forEach(
-        (partition, offset) -> {
-          if (offset != null && !offset.metadata().isEmpty()) {
-            metadata
-                .computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
-                .put(partition.partition(), offset.metadata());
-          }
-        });
+    committed.forEach((partition, offset) -> {
+      if (offset != null && !offset.metadata().isEmpty()) {
+        metadata
+            .computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
+            .put(partition.partition(), offset.metadata());
+      }
+    });
     var offsets = GroupPage.byTopic(committed, OffsetAndMetadata::offset);
     var own = GroupPage.byTopic(committed, each -> each.leaderEpoch().orElse(-1));
     present.putAll(
         leaderEpochs(
             offsets.entrySet().stream()
-                .filter(
-                    each ->
-                        own.getOrDefault(each.getKey(), Map.of()).size() < each.getValue().size())
+                .filter(each ->
+                    own.getOrDefault(each.getKey(), Map.of()).size() < each.getValue().size())
                 .map(Map.Entry::getKey)
                 .filter(topic -> !present.containsKey(topic))
                 .toList()));
     Map<String, Map<Integer, Long>> epochs = new TreeMap<>();
-    offsets.forEach(
-        (topic, partitions) -> {
-          Map<Integer, Long> known = new HashMap<>(present.getOrDefault(topic, Map.of()));
-          known.putAll(own.getOrDefault(topic, Map.of()));
-          known.keySet().removeIf(number -> !partitions.containsKey(number));
-          epochs.put(topic, NumberMap.copyOf(known));
-        });
+    offsets.forEach((topic, partitions) -> {
+      Map<Integer, Long> known = new HashMap<>(present.getOrDefault(topic, Map.of()));
+      known.putAll(own.getOrDefault(topic, Map.of()));
+      known.keySet().removeIf(number -> !partitions.containsKey(number));
+      epochs.put(topic, NumberMap.copyOf(known));
+    });
     return new Group(name, offsets, metadata, epochs);
   }
 

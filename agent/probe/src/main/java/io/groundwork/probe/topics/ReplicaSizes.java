@@ -49,15 +49,14 @@ final class ReplicaSizes {
     for (LogDirDescription directory : directories.values()) {
       directory
           .replicaInfos()
-          .forEach(
-              (partition, replica) -> {
-                String topic = names.get(partition.topic());
-                if (topic != null) {
-                  byTopic
-                      .computeIfAbsent(topic, name -> new HashMap<>())
-                      .merge(partition.partition(), replica.size(), Long::max);
-                }
-              });
+          .forEach((partition, replica) -> {
+            String topic = names.get(partition.topic());
+            if (topic != null) {
+              byTopic
+                  .computeIfAbsent(topic, name -> new HashMap<>())
+                  .merge(partition.partition(), replica.size(), Long::max);
+            }
+          });
     }
     byTopic.replaceAll((topic, byPartition) -> NumberMap.copyOf(byPartition));
     return byTopic;

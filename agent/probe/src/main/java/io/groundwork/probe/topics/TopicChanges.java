@@ -66,13 +66,12 @@ public final class TopicChanges {
     Map<String, String> rejections = new TreeMap<>();
     for (List<TopicChange> batch : batches(changes)) {
       send(isLimited ? batch.stream().map(TopicChanges::withoutCost).toList() : batch, true)
-          .forEach(
-              (topic, why) -> {
-                if (!(why instanceof ThrottlingQuotaExceededException)
-                    && !(isLimited && why instanceof InvalidReplicationFactorException)) {
-                  rejections.put(topic, ClientErrors.describe(why));
-                }
-              });
+          .forEach((topic, why) -> {
+            if (!(why instanceof ThrottlingQuotaExceededException)
+                && !(isLimited && why instanceof InvalidReplicationFactorException)) {
+              rejections.put(topic, ClientErrors.describe(why));
+            }
+          });
     }
     return new TopicAnswer.Rejections(rejections);
   }

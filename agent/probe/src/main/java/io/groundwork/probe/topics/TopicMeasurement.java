@@ -56,15 +56,11 @@ public final class TopicMeasurement {
     Map<String, List<TopicContents.Reader>> readers =
         new ReadingGroups(admin, deadline).of(topics, listed.groups());
     Map<String, TopicContents> contents = new TreeMap<>();
-    measured.forEach(
-        (topic, own) ->
-            contents.put(
-                topic,
-                new TopicContents(
-                    own,
-                    lastWrites.get(topic),
-                    readers.getOrDefault(topic, List.of()),
-                    listed.gap())));
+    measured.forEach((topic, own) ->
+        contents.put(
+            topic,
+            new TopicContents(
+                own, lastWrites.get(topic), readers.getOrDefault(topic, List.of()), listed.gap())));
     return new TopicAnswer.Contents(contents);
   }
 

@@ -202,10 +202,8 @@ public final class PartitionReader {
         List.copyOf(registered),
         controller,
         seen.values().stream()
-            .map(
-                each ->
-                    new PartitionSnapshot.Topic(
-                        each.minimum, List.copyOf(each.partitions.values())))
+            .map(each ->
+                new PartitionSnapshot.Topic(each.minimum, List.copyOf(each.partitions.values())))
             .toList());
   }
 }

@@ -38,10 +38,8 @@ class AdminFuturesTest {
     assertThatThrownBy(() -> AdminFutures.get(result, "asking", deadline))
         .isInstanceOfSatisfying(
             UnansweredException.class, e -> assertThat(e.isPermanent()).isEqualTo(isForGood));
-    assertThatThrownBy(
-            () ->
-                AdminFutures.await(
-                    result, "asking", UnknownTopicOrPartitionException.class, deadline))
+    assertThatThrownBy(() ->
+            AdminFutures.await(result, "asking", UnknownTopicOrPartitionException.class, deadline))
         .isInstanceOfSatisfying(
             UnansweredException.class, e -> assertThat(e.isPermanent()).isEqualTo(isForGood));
   }

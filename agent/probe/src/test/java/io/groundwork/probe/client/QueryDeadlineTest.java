@@ -14,10 +14,8 @@ class QueryDeadlineTest {
   @RepeatedTest(20)
   void theDeadlineHasExpiredAfterTheRemainingTime() {
     QueryDeadline deadline = new QueryDeadline(3);
-    assertThatThrownBy(
-            () ->
-                new CompletableFuture<String>()
-                    .get(deadline.remainingMillis(), TimeUnit.MILLISECONDS))
+    assertThatThrownBy(() ->
+            new CompletableFuture<String>().get(deadline.remainingMillis(), TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);
     assertThat(deadline.isExpired()).isTrue();
   }

@@ -97,7 +97,8 @@ class ConnectQueriesTest {
             200,
             """
             {'new':{'info':{'config':{'name':'new','x':null},'tasks':[],'type':'sink'}},
-             'shop':{'info':{'config':{'name':'shop'},'tasks':[{'task':0},{'task':1}],'type':'source'}}}""")
+             'shop':{'info':{'config':{'name':'shop'},'tasks':[{'task':0},{'task':1}],'type':'source'}}}\
+            """)
         .on(
             "GET /connectors?expand=status",
             200,
@@ -107,7 +108,8 @@ class ConnectQueriesTest {
             Caused by: a.Middle: no\\n\\tat a.B.d(B.java:2)\\n\
             Caused by: org.db.SqlException: refused\\n  Hint: db://shop:hunter2@db1\\n\\t... 9 more\\n\
             \\tSuppressed: a.Closing\\n\\tCaused by: a.Other\\n'},
-              {'id':2,'state':'FAILED','worker_id':'c2:8083'}]}}}""");
+              {'id':2,'state':'FAILED','worker_id':'c2:8083'}]}}}\
+            """);
 
     Instance failed =
         new Instance(State.FAILED, "c2:8083", "SqlException: refused Hint: db://shop:********@db1");
@@ -134,7 +136,8 @@ class ConnectQueriesTest {
         {'error_count':1,'configs':[
           {'definition':{'name':'unused','type':'PASSWORD'},'value':null},
           {'definition':{'name':'pin','type':'PASSWORD'},'value':{'name':'pin','value':'[hidden]','errors':[]}},
-          {'definition':null,'value':{'name':'url','value':'db://u:hunter2@h','errors':['db://u:hunter2@h\\nis down']}}]}""");
+          {'definition':null,'value':{'name':'url','value':'db://u:hunter2@h','errors':['db://u:hunter2@h\\nis down']}}]}\
+        """);
     Map<String, String> settings = Map.of("connector.class", "a.Source", "pin", "1234");
 
     assertThat(ask(new ConnectQuery.Validate(port, settings, QUERY_MILLIS)))

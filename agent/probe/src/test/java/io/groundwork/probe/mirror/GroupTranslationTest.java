@@ -35,14 +35,13 @@ class GroupTranslationTest {
 
   private static List<String> words(MirrorAnswer.Positions positions) {
     return positions.all().stream()
-        .map(
-            each ->
-                "%s at %s of %s repeats %s"
-                        .formatted(each.group(), each.offset(), each.topic(), each.repeats())
-                    + (each.skipped() == 0
-                        ? ""
-                        : (each.basis() == Basis.INCOMPLETE ? " skips " : " may skip ")
-                            + each.skipped()))
+        .map(each ->
+            "%s at %s of %s repeats %s"
+                    .formatted(each.group(), each.offset(), each.topic(), each.repeats())
+                + (each.skipped() == 0
+                    ? ""
+                    : (each.basis() == Basis.INCOMPLETE ? " skips " : " may skip ")
+                        + each.skipped()))
         .toList();
   }
 

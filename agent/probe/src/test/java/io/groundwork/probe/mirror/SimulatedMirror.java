@@ -108,12 +108,11 @@ final class SimulatedMirror {
     Map<Long, Long> last = new HashMap<>();
     cleaned.stream().map(message).forEach(each -> last.put(each.key(), each.offset()));
     boolean dropsTombstones = random.nextBoolean();
-    cleaned.removeIf(
-        entry -> {
-          LoggedMessage each = message.apply(entry);
-          return last.getOrDefault(each.key(), -1L) != each.offset()
-              || (dropsTombstones && each.isTombstone());
-        });
+    cleaned.removeIf(entry -> {
+      LoggedMessage each = message.apply(entry);
+      return last.getOrDefault(each.key(), -1L) != each.offset()
+          || (dropsTombstones && each.isTombstone());
+    });
   }
 
   /** Returns positions of groups: the start, the end, and some between, also on markers. */

@@ -69,10 +69,8 @@ class StaticQuorumReaderTest {
     String follower = controller(FOLLOWER);
     closed.close();
 
-    assertThatThrownBy(
-            () ->
-                StaticQuorumReader.read(
-                    address(closed) + "," + follower, new QueryDeadline(60_000)))
+    assertThatThrownBy(() ->
+            StaticQuorumReader.read(address(closed) + "," + follower, new QueryDeadline(60_000)))
         .hasMessageContainingAll(address(closed) + " no connection", follower + " not active");
   }
 

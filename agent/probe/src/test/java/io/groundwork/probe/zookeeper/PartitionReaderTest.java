@@ -241,9 +241,8 @@ class PartitionReaderTest {
         .filteredOn(partitionCount -> !partitionCount.partitionHealth().isFullyInSync())
         .singleElement()
         .satisfies(partitionCount -> assertThat(partitionCount.partitionCount()).isEqualTo(1))
-        .satisfies(
-            partitionCount ->
-                assertThat(partitionCount.examples().get(0).inSync()).containsExactly(1));
+        .satisfies(partitionCount ->
+            assertThat(partitionCount.examples().get(0).inSync()).containsExactly(1));
     assertThat(seen.counts())
         .filteredOn(partitionCount -> partitionCount.partitionHealth().isFullyInSync())
         .singleElement()
@@ -285,15 +284,13 @@ class PartitionReaderTest {
       MetadataSource source = MetadataSource.ofZooKeeper(arguments[0], "/kafka");
       Stream.of(true, false)
           .map(minimums -> new KafkaQuery.Partitions(source, ONE, List.of(), minimums, 3, 600_000))
-          .map(
-              query ->
-                  CompletableFuture.supplyAsync(
-                      () -> probe.answer(query), task -> new Thread(task).start()))
+          .map(query ->
+              CompletableFuture.supplyAsync(
+                  () -> probe.answer(query), task -> new Thread(task).start()))
           .toList()
-          .forEach(
-              answer ->
-                  System.out.println(
-                      ((Answer.Partitions) answer.join()).counts().get(0).partitionCount()));
+          .forEach(answer ->
+              System.out.println(
+                  ((Answer.Partitions) answer.join()).counts().get(0).partitionCount()));
     }
   }
 }

@@ -150,9 +150,8 @@ record DrainCommands(CommandRunner commands, String node, Duration limit) {
     return get(WORKLOADS, "replicasets,statefulsets,daemonsets", "--all-namespaces").stream()
         .map(WORKLOAD::matcher)
         .filter(Matcher::matches)
-        .filter(
-            row ->
-                areComplete == (Integer.parseInt(row.group(2)) >= Integer.parseInt(row.group(3))))
+        .filter(row ->
+            areComplete == (Integer.parseInt(row.group(2)) >= Integer.parseInt(row.group(3))))
         .map(row -> row.group(1))
         .toList();
   }

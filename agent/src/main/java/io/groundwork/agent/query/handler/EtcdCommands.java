@@ -109,14 +109,13 @@ record EtcdCommands(CommandRunner commands, String node, Duration limit) {
         MEMBER
             .matcher(output)
             .results()
-            .map(
-                row ->
-                    new Member(
-                        row.group(1),
-                        row.group(2),
-                        row.group(3),
-                        row.group(4),
-                        row.group(5).equals("true")))
+            .map(row ->
+                new Member(
+                    row.group(1),
+                    row.group(2),
+                    row.group(3),
+                    row.group(4),
+                    row.group(5).equals("true")))
             .toList();
     if (members.isEmpty()) {
       throw new IOException("etcdctl lists no members: " + Kubectl.problem(output));

@@ -142,10 +142,8 @@ record FirewalldSources(Path root, CommandRunner commands) {
     return ranges
         .filter(range -> range.matches("\\d{1,5}(-\\d{1,5})?"))
         .map(range -> range.split("-", -1))
-        .anyMatch(
-            ends ->
-                Integer.parseInt(ends[0]) <= port
-                    && port <= Integer.parseInt(ends[ends.length - 1]));
+        .anyMatch(ends ->
+            Integer.parseInt(ends[0]) <= port && port <= Integer.parseInt(ends[ends.length - 1]));
   }
 
   private String ask(Duration limit, String... options) throws IOException {

@@ -61,10 +61,9 @@ public final class PortTests {
   private static List<Result> together(List<Target> targets, Function<Target, Result> test) {
     List<CompletableFuture<Result>> tests =
         targets.stream()
-            .map(
-                target ->
-                    CompletableFuture.supplyAsync(
-                        () -> test.apply(target), work -> new Thread(work, "port test").start()))
+            .map(target ->
+                CompletableFuture.supplyAsync(
+                    () -> test.apply(target), work -> new Thread(work, "port test").start()))
             .toList();
     return tests.stream().map(CompletableFuture::join).toList();
   }

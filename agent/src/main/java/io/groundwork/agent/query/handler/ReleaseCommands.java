@@ -37,11 +37,8 @@ record ReleaseCommands(
         MISSING
             .matcher(result.output())
             .results()
-            .map(
-                m ->
-                    m.group(1) == null
-                        ? m.group(4) + " " + m.group(3)
-                        : m.group(1) + " " + m.group(2))
+            .map(m ->
+                m.group(1) == null ? m.group(4) + " " + m.group(3) : m.group(1) + " " + m.group(2))
             .collect(Collectors.joining("\n"));
     if (!result.ok() && missing.isEmpty()) {
       throw new IOException(Kubectl.problem(result.output()));

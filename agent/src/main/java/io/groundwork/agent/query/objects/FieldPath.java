@@ -101,11 +101,10 @@ record FieldPath(List<String> steps) {
   @Override
   public String toString() {
     return steps.stream()
-        .map(
-            step ->
-                step.startsWith("f:")
-                    ? "." + step.substring(2)
-                    : "[" + step.substring(2).replace("\":", "=").replaceAll("[{}\"]", "") + "]")
+        .map(step ->
+            step.startsWith("f:")
+                ? "." + step.substring(2)
+                : "[" + step.substring(2).replace("\":", "=").replaceAll("[{}\"]", "") + "]")
         .collect(Collectors.joining());
   }
 }

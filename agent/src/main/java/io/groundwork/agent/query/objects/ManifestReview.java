@@ -54,10 +54,9 @@ public record ManifestReview(Path root, CommandRunner commands, Duration limit) 
     }
     comparison
         .controlled()
-        .forEach(
-            (object, fields) ->
-                fields.forEach(
-                    (field, controller) -> notes.add(controlled(object, field, controller))));
+        .forEach((object, fields) ->
+            fields.forEach(
+                (field, controller) -> notes.add(controlled(object, field, controller))));
     objects.skippedHooks().forEach(each -> notes.add(hook(each)));
     objects.left(comparison).forEach(each -> notes.add(left(each)));
     List<String> present =

@@ -66,12 +66,11 @@ final class ObjectLines {
   private static @Nullable Object unshared(@Nullable Object value, @Nullable Object other) {
     if (value instanceof Map<?, ?> own && other instanceof Map<?, ?> others) {
       Map<Object, @Nullable Object> parts = new LinkedHashMap<>();
-      own.forEach(
-          (key, each) -> {
-            if (!Objects.equals(each, others.get(key))) {
-              parts.put(key, unshared(each, others.get(key)));
-            }
-          });
+      own.forEach((key, each) -> {
+        if (!Objects.equals(each, others.get(key))) {
+          parts.put(key, unshared(each, others.get(key)));
+        }
+      });
       return parts;
     }
     if (value instanceof List<?> own

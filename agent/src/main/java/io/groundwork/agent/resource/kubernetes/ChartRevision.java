@@ -34,9 +34,8 @@ public record ChartRevision(
         .lines()
         .map(line -> (line + "\t".repeat(COLUMNS.size())).split("\t", -1))
         .filter(row -> row[2].matches("[0-9]{1,9}"))
-        .map(
-            row ->
-                new ChartRevision(row[0], row[1], Integer.parseInt(row[2]), row[3], row[4], row[5]))
+        .map(row ->
+            new ChartRevision(row[0], row[1], Integer.parseInt(row[2]), row[3], row[4], row[5]))
         .sorted(Comparator.comparingInt(ChartRevision::number).reversed())
         .toList();
   }

@@ -135,10 +135,9 @@ public record ActiveExports(List<Entry> entries, ClientAddresses addresses) {
     return all.stream()
         .filter(each -> each.client().equalsIgnoreCase(export.client()))
         .findFirst()
-        .or(
-            () ->
-                all.stream()
-                    .filter(each -> addresses.isSame(export.client(), each.client()))
-                    .findFirst());
+        .or(() ->
+            all.stream()
+                .filter(each -> addresses.isSame(export.client(), each.client()))
+                .findFirst());
   }
 }

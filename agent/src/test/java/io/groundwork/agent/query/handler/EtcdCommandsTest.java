@@ -41,12 +41,11 @@ class EtcdCommandsTest {
     return new CommandResult(
         running.containsAll(asked) ? 0 : 1,
         asked.stream()
-            .map(
-                url ->
-                    url
-                        + (running.contains(url)
-                            ? " is healthy: successfully committed proposal"
-                            : " is unhealthy: failed to commit proposal"))
+            .map(url ->
+                url
+                    + (running.contains(url)
+                        ? " is healthy: successfully committed proposal"
+                        : " is unhealthy: failed to commit proposal"))
             .collect(Collectors.joining("\n")));
   }
 
@@ -60,9 +59,8 @@ class EtcdCommandsTest {
 
   private void assertBothRefuse(String words) {
     assertThat(List.of(without(), remove()))
-        .allSatisfy(
-            answer ->
-                assertThat(answer).isInstanceOf(Answer.Failure.class).asString().contains(words));
+        .allSatisfy(answer ->
+            assertThat(answer).isInstanceOf(Answer.Failure.class).asString().contains(words));
     assertThat(removed).isEmpty();
   }
 

@@ -25,11 +25,10 @@ class PluginScannerTest {
   private CommandResult result =
       new CommandResult(0, "ERROR Failed\n\tat x.Y.z(Y.java:1)\n\nrow\n");
   private final PluginScanner scanner =
-      new PluginScanner(
-          (limit, argv) -> {
-            commands.add(argv);
-            return result;
-          });
+      new PluginScanner((limit, argv) -> {
+        commands.add(argv);
+        return result;
+      });
 
   @BeforeEach
   void install() throws IOException {

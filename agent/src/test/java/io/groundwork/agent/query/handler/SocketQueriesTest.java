@@ -69,12 +69,11 @@ class SocketQueriesTest {
     String metrics = "HTTP/1.0 200 OK\r\n\r\n# TYPE up gauge\nup_total 5\nup{a=\"b\"} 1\n";
     try (ServerSocket server = listen()) {
       Thread answering =
-          new Thread(
-              () -> {
-                for (int i = 0; i < 3; i++) {
-                  answerWith(server, metrics);
-                }
-              });
+          new Thread(() -> {
+            for (int i = 0; i < 3; i++) {
+              answerWith(server, metrics);
+            }
+          });
       answering.start();
       int port = server.getLocalPort();
       assertThat(queryHandler.answer(new NodeQuery.HttpStatus("127.0.0.1", port, "/metrics", 5000)))

@@ -172,25 +172,23 @@ final class FakeKubectl implements CommandRunner {
       List<FieldPath> before = List.copyOf(own);
       own.clear();
       before.stream()
-          .filter(
-              field ->
-                  !given.containsKey(field)
-                      && managers.values().stream().noneMatch(each -> each.contains(field)))
+          .filter(field ->
+              !given.containsKey(field)
+                  && managers.values().stream().noneMatch(each -> each.contains(field)))
           .forEach(values::remove);
       own.addAll(given.keySet());
     }
-    given.forEach(
-        (field, value) -> {
-          if (field.steps().get(0).equals("f:stringData")) {
-            byte[] bytes = value.toString().getBytes(StandardCharsets.UTF_8);
-            values.put(
-                new FieldPath(List.of("f:data", field.last())),
-                Base64.getEncoder().encodeToString(bytes));
-          } else if (!value.equals(values.put(field, value))) {
-            managers.values().forEach(each -> each.remove(field));
-            own.add(field);
-          }
-        });
+    given.forEach((field, value) -> {
+      if (field.steps().get(0).equals("f:stringData")) {
+        byte[] bytes = value.toString().getBytes(StandardCharsets.UTF_8);
+        values.put(
+            new FieldPath(List.of("f:data", field.last())),
+            Base64.getEncoder().encodeToString(bytes));
+      } else if (!value.equals(values.put(field, value))) {
+        managers.values().forEach(each -> each.remove(field));
+        own.add(field);
+      }
+    });
     managers.values().removeIf(Set::isEmpty);
     if (managers.values().stream().noneMatch(each -> each.contains(DEFAULT))) {
       values.remove(DEFAULT);
@@ -242,12 +240,11 @@ final class FakeKubectl implements CommandRunner {
       fields.put(new FieldPath(steps), value);
       return;
     }
-    map.forEach(
-        (key, each) -> {
-          List<String> longer = new ArrayList<>(steps);
-          longer.add("f:" + key);
-          collect(longer, each, fields);
-        });
+    map.forEach((key, each) -> {
+      List<String> longer = new ArrayList<>(steps);
+      longer.add("f:" + key);
+      collect(longer, each, fields);
+    });
   }
 
   private static KubernetesObject print(Stored object) {
@@ -258,14 +255,12 @@ final class FakeKubectl implements CommandRunner {
     List<Map<String, Object>> managers = new ArrayList<>();
     object
         .managers()
-        .forEach(
-            (name, fields) -> {
-              Map<String, Object> entry =
-                  new HashMap<>(Map.of("fieldsV1", FieldPath.write(fields)));
-              entry.put("manager", name.substring(0, name.indexOf('/')));
-              entry.put("operation", name.substring(name.indexOf('/') + 1));
-              managers.add(entry);
-            });
+        .forEach((name, fields) -> {
+          Map<String, Object> entry = new HashMap<>(Map.of("fieldsV1", FieldPath.write(fields)));
+          entry.put("manager", name.substring(0, name.indexOf('/')));
+          entry.put("operation", name.substring(name.indexOf('/') + 1));
+          managers.add(entry);
+        });
     return new KubernetesObject(json)
         .withMetadata("managedFields", managers)
         .withMetadata("resourceVersion", object.version() == 0 ? null : "v" + object.version());

@@ -153,11 +153,10 @@ class ManifestObjectsTest {
     assertThatIOException()
         .isThrownBy(() -> install(settings("'a':'1'")))
         .withMessageContaining("ConfigMap default/settings .data.a by " + tool)
-        .satisfies(
-            e ->
-                cluster.applyAs(
-                    "groundwork",
-                    Files.readString(Path.of(e.getMessage().replaceFirst(".* -f ", "")))));
+        .satisfies(e ->
+            cluster.applyAs(
+                "groundwork",
+                Files.readString(Path.of(e.getMessage().replaceFirst(".* -f ", "")))));
     assertThat(plan(settings("'a':'1'"))).isEmpty();
   }
 

@@ -85,10 +85,9 @@ class TarEntriesTest {
   void aFileWithoutGzipHeaderIsReported() {
     assertThatThrownBy(
             () -> new GZIPInputStream(new ByteArrayInputStream(new byte[20])).readAllBytes())
-        .satisfies(
-            e ->
-                assertThat(TarEntries.describe((Exception) e))
-                    .isEqualTo("it is not compressed with gzip"));
+        .satisfies(e ->
+            assertThat(TarEntries.describe((Exception) e))
+                .isEqualTo("it is not compressed with gzip"));
   }
 
   private static int readAll(InputStream tar) throws IOException {

@@ -53,14 +53,13 @@ public final class CheckCommand extends HostCommand {
     boolean machinesFit = checks.reportMachines(cluster.hosts());
     context.report(VulnerabilityCheck.check(cluster.hosts(), context.components()));
     Checked checked =
-        cluster.observe(
-            hosts ->
-                new Checked(
-                    hosts,
-                    Stream.concat(
-                            checks.conditions(hosts, diskSpeed, machinesFit).stream(),
-                            new DownloadChecks(context).all(hosts, machinesFit).stream())
-                        .toList()));
+        cluster.observe(hosts ->
+            new Checked(
+                hosts,
+                Stream.concat(
+                        checks.conditions(hosts, diskSpeed, machinesFit).stream(),
+                        new DownloadChecks(context).all(hosts, machinesFit).stream())
+                    .toList()));
     if (context.report(checked.findings()) && machinesFit) {
       new LiveCheckRunner(context)
           .reportKernelSettings(PhaseList.of(context, checked.hosts()), checked.hosts());

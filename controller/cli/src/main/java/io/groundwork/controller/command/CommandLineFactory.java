@@ -90,29 +90,27 @@ public final class CommandLineFactory {
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);
     line.setExecutionExceptionHandler((failure, command, parsed) -> CrashReport.report(failure));
-    line.setExecutionStrategy(
-        parsed -> {
-          if (!parsed.hasSubcommand()
-              && !parsed.isUsageHelpRequested()
-              && !parsed.isVersionHelpRequested()) {
-            GlobalOptions options = (GlobalOptions) parsed.commandSpec().userObject();
-            if (options.output == GlobalOptions.Output.json) {
-              throw new ParameterException(parsed.commandSpec().commandLine(), "no command given");
-            }
-            new NextSteps(options.inventory(), options.inventory != null).print();
-            return ExitCodes.DONE;
-          }
-          for (CommandLine command : parsed.asCommandLineList()) {
-            if (command.isUsageHelpRequested()
-                && Terminal.columns() < command.getUsageHelpWidth()) {
-              printNarrowHelp(command);
-              return ExitCodes.DONE;
-            }
-          }
-          return DebugOption.around(
-              (GlobalOptions) parsed.commandSpec().userObject(),
-              () -> new CommandLine.RunLast().execute(parsed));
-        });
+    line.setExecutionStrategy(parsed -> {
+      if (!parsed.hasSubcommand()
+          && !parsed.isUsageHelpRequested()
+          && !parsed.isVersionHelpRequested()) {
+        GlobalOptions options = (GlobalOptions) parsed.commandSpec().userObject();
+        if (options.output == GlobalOptions.Output.json) {
+          throw new ParameterException(parsed.commandSpec().commandLine(), "no command given");
+        }
+        new NextSteps(options.inventory(), options.inventory != null).print();
+        return ExitCodes.DONE;
+      }
+      for (CommandLine command : parsed.asCommandLineList()) {
+        if (command.isUsageHelpRequested() && Terminal.columns() < command.getUsageHelpWidth()) {
+          printNarrowHelp(command);
+          return ExitCodes.DONE;
+        }
+      }
+      return DebugOption.around(
+          (GlobalOptions) parsed.commandSpec().userObject(),
+          () -> new CommandLine.RunLast().execute(parsed));
+    });
     return line;
   }
 
@@ -276,14 +274,13 @@ public final class CommandLineFactory {
 
     static void apply(CommandLine line) {
       line.getSubcommands()
-          .forEach(
-              (name, command) -> {
-                Set<String> meant = MEANT.get(name);
-                if (meant != null) {
-                  keep(command.getCommandSpec(), meant);
-                }
-                hideRefused(name, command.getCommandSpec());
-              });
+          .forEach((name, command) -> {
+            Set<String> meant = MEANT.get(name);
+            if (meant != null) {
+              keep(command.getCommandSpec(), meant);
+            }
+            hideRefused(name, command.getCommandSpec());
+          });
     }
 
     private static void hideRefused(String command, CommandSpec spec) {

@@ -17,21 +17,19 @@ final class CompletionScripts {
 
   String zsh() {
     StringBuilder script = new StringBuilder("#compdef groundwork\n\nlocal -a commands=(\n");
-    commands.forEach(
-        (name, command) ->
-            script.append("  ").append(quoted(name + ":" + summary(command))).append('\n'));
+    commands.forEach((name, command) ->
+        script.append("  ").append(quoted(name + ":" + summary(command))).append('\n'));
     script.append(")\nif (( CURRENT == 2 )); then\n  _describe command commands\n  return\nfi\n");
     script.append("local command=$words[2]\nshift words\n(( CURRENT-- ))\ncase $command in\n");
-    commands.forEach(
-        (name, command) -> {
-          script.append("  ").append(name).append(")\n    _arguments");
-          for (OptionSpec option : offered(command)) {
-            for (String spelling : option.names()) {
-              script.append(" \\\n      ").append(quoted(zsh(spelling, option)));
-            }
-          }
-          script.append(" \\\n      '*:file:_files'\n    ;;\n");
-        });
+    commands.forEach((name, command) -> {
+      script.append("  ").append(name).append(")\n    _arguments");
+      for (OptionSpec option : offered(command)) {
+        for (String spelling : option.names()) {
+          script.append(" \\\n      ").append(quoted(zsh(spelling, option)));
+        }
+      }
+      script.append(" \\\n      '*:file:_files'\n    ;;\n");
+    });
     return script.append("esac").toString();
   }
 
@@ -50,22 +48,20 @@ final class CompletionScripts {
 
   String fish() {
     StringBuilder script = new StringBuilder();
-    commands.forEach(
-        (name, command) -> {
-          script.append("complete -c groundwork -n __fish_use_subcommand -f -a ");
-          script.append(name).append(" -d ").append(quoted(summary(command))).append('\n');
-          String condition = " -n " + quoted("__fish_seen_subcommand_from " + name);
-          for (OptionSpec option : offered(command)) {
-            String names =
-                List.of(option.names()).stream()
-                    .map(
-                        n -> n.startsWith("--") ? " -l " + n.substring(2) : " -s " + n.substring(1))
-                    .collect(Collectors.joining());
-            script.append("complete -c groundwork").append(condition).append(names);
-            script.append(option.arity().max() == 0 ? "" : " -r").append(" -d ");
-            script.append(quoted(summary(option))).append('\n');
-          }
-        });
+    commands.forEach((name, command) -> {
+      script.append("complete -c groundwork -n __fish_use_subcommand -f -a ");
+      script.append(name).append(" -d ").append(quoted(summary(command))).append('\n');
+      String condition = " -n " + quoted("__fish_seen_subcommand_from " + name);
+      for (OptionSpec option : offered(command)) {
+        String names =
+            List.of(option.names()).stream()
+                .map(n -> n.startsWith("--") ? " -l " + n.substring(2) : " -s " + n.substring(1))
+                .collect(Collectors.joining());
+        script.append("complete -c groundwork").append(condition).append(names);
+        script.append(option.arity().max() == 0 ? "" : " -r").append(" -d ");
+        script.append(quoted(summary(option))).append('\n');
+      }
+    });
     return script.toString().stripTrailing();
   }
 

@@ -47,12 +47,11 @@ final class CorrectedPasswords {
     if (resource instanceof Resource.SetsPasswords accounts) {
       accounts
           .passwords()
-          .forEach(
-              (user, password) -> {
-                if (isReplaced(drift, accounts.aspectOf(user)) && isIn(password)) {
-                  changes.add("the password of " + user + " changes: it comes from" + CAUSE);
-                }
-              });
+          .forEach((user, password) -> {
+            if (isReplaced(drift, accounts.aspectOf(user)) && isIn(password)) {
+              changes.add("the password of " + user + " changes: it comes from" + CAUSE);
+            }
+          });
     } else if (resource instanceof File file
         && isReplaced(drift, "content")
         && isIn(file.content())) {
@@ -74,13 +73,11 @@ final class CorrectedPasswords {
   private boolean isIn(String text) {
     return corrected.stream()
         .map(Secret::reveal)
-        .flatMap(
-            secret ->
-                Stream.concat(
-                    InventorySecrets.encodings(secret).stream(),
-                    Stream.of(
-                        Base64.getEncoder()
-                            .encodeToString(secret.getBytes(StandardCharsets.UTF_8)))))
+        .flatMap(secret ->
+            Stream.concat(
+                InventorySecrets.encodings(secret).stream(),
+                Stream.of(
+                    Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8)))))
         .anyMatch(text::contains);
   }
 }

@@ -29,10 +29,9 @@ public final class FactsCommand extends HostCommand {
     new ClusterReader(context)
         .read(Access.DESCRIBE)
         .facts()
-        .forEach(
-            (host, facts) -> {
-              context.report(new ResultEvent.FactsGathered(host, FactsJson.of(facts)));
-              context.hostOutcomes().markComplete(host);
-            });
+        .forEach((host, facts) -> {
+          context.report(new ResultEvent.FactsGathered(host, FactsJson.of(facts)));
+          context.hostOutcomes().markComplete(host);
+        });
   }
 }

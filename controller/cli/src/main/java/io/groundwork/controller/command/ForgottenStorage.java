@@ -43,20 +43,19 @@ record ForgottenStorage(RunContext context, RunLogs runs) {
           && directory.data()
           && isUnknownStorage(missing, host, directory.path())) {
         lastSeen(host, directory)
-            .ifPresent(
-                run -> {
-                  context.report(
-                      Finding.warning(
-                          host,
-                          DiskChecklist.DATA_FORGOTTEN,
-                          directory.path()
-                              + " has no files, and its host has no record of it, but run "
-                              + run
-                              + " had installed it",
-                          "clients or pods would take an empty directory for their data",
-                          "If the machine was reinstalled, mount the disk or restore the files first."));
-                  sentences.add(host + ":" + directory.path() + " begins again without its files.");
-                });
+            .ifPresent(run -> {
+              context.report(
+                  Finding.warning(
+                      host,
+                      DiskChecklist.DATA_FORGOTTEN,
+                      directory.path()
+                          + " has no files, and its host has no record of it, but run "
+                          + run
+                          + " had installed it",
+                      "clients or pods would take an empty directory for their data",
+                      "If the machine was reinstalled, mount the disk or restore the files first."));
+              sentences.add(host + ":" + directory.path() + " begins again without its files.");
+            });
       }
     }
     return sentences;

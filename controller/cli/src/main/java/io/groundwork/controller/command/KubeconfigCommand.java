@@ -58,12 +58,11 @@ public final class KubeconfigCommand extends HostCommand {
     Inventory all = context.runInputs().inventory();
     KubernetesCluster cluster =
         KubernetesCluster.of(all)
-            .orElseThrow(
-                () ->
-                    new InvalidInputException(
-                        "kubeconfig",
-                        "the inventory describes no Kubernetes cluster",
-                        "Set cluster: {} under components.kubeadm, and run install."));
+            .orElseThrow(() ->
+                new InvalidInputException(
+                    "kubeconfig",
+                    "the inventory describes no Kubernetes cluster",
+                    "Set cluster: {} under components.kubeadm, and run install."));
     PrivateFile target = PrivateFile.of(file == null ? all.cluster() + ".kubeconfig" : file);
     Inventory controlPlanes = all.filter(cluster.controlPlanes()::contains);
     PlanContext reached = new ClusterReader(context.withInventory(controlPlanes)).read(Access.READ);

@@ -66,11 +66,10 @@ public final class RebalanceOperation implements Operation {
             rebalanceOptions.bytesPerSecond(),
             rebalanceOptions.dryRun());
     int changes =
-        reviewed.resume(
-            () ->
-                rebalanceOptions.measure() == Measure.bytes
-                    ? partitionRebalance.planByBytes()
-                    : partitionRebalance.plan(reassignmentGates.hosts().keySet()));
+        reviewed.resume(() ->
+            rebalanceOptions.measure() == Measure.bytes
+                ? partitionRebalance.planByBytes()
+                : partitionRebalance.plan(reassignmentGates.hosts().keySet()));
     if (!rebalanceOptions.dryRun()) {
       reviewed.confirm(
           changes > 0 ? rebalanceOptions.consent() : UserConsent.GIVEN,

@@ -69,11 +69,10 @@ final class RestartTimes {
       }
     }
     Map<String, Long> seconds = new HashMap<>();
-    millis.forEach(
-        (component, each) ->
-            seconds.put(
-                component,
-                Math.round(each.values().stream().mapToLong(m -> m).average().orElse(0) / 1000)));
+    millis.forEach((component, each) ->
+        seconds.put(
+            component,
+            Math.round(each.values().stream().mapToLong(m -> m).average().orElse(0) / 1000)));
     return seconds;
   }
 

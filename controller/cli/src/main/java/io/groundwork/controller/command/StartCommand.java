@@ -56,10 +56,8 @@ public final class StartCommand extends HostCommand {
     ClusterReading cluster = new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR);
     ChangeReview review = new ChangeReview(context, ChangingCommand.START);
     ReviewedChange<OfServices> reviewed =
-        cluster.observe(
-            hosts ->
-                review.require(
-                    hosts, fit -> OfServices.of(context, fit, (host, service) -> service)));
+        cluster.observe(hosts ->
+            review.require(hosts, fit -> OfServices.of(context, fit, (host, service) -> service)));
     reviewed.confirm(consentAtTerminal(yes));
     OfServices change = reviewed.change();
     ClusterPlan plan = change.plan();

@@ -80,11 +80,10 @@ public final class VerifyCommand extends HostCommand {
     verify(context.withComponents(others), reading);
     quorum
         .cluster()
-        .forEach(
-            name ->
-                context
-                    .hostOutcomes()
-                    .markIncomplete(all.hostsWith(name).stream().map(Host::name).toList()));
+        .forEach(name ->
+            context
+                .hostOutcomes()
+                .markIncomplete(all.hostsWith(name).stream().map(Host::name).toList()));
   }
 
   /** The gates of a quorum wait for members that start, and say why others crash. */

@@ -146,10 +146,8 @@ class ProxiedDownloadTest {
 
   @Test
   void theNameInTheCertificateIsStillChecked() {
-    assertThatThrownBy(
-            () ->
-                assertDownloads(
-                    "https://other.invalid/a", Map.of("https_proxy", proxy("ops:p%40ss@"))))
+    assertThatThrownBy(() ->
+            assertDownloads("https://other.invalid/a", Map.of("https_proxy", proxy("ops:p%40ss@"))))
         .hasMessageContainingAll("through the proxy 127.0.0.1:", "TLS", "other.invalid")
         .hasMessageNotContaining("ss@");
   }

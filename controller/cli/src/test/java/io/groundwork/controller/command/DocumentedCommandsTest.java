@@ -28,13 +28,12 @@ class DocumentedCommandsTest {
     Map<String, List<String>> rows = rowsByCommand();
     program
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              // The options of lab belong to its script, and are described in vagrant/README.md.
-              if (rows.containsKey(name) && !name.equals("lab")) {
-                assertOptions(command, rows.get(name).get(2), "the row of " + name);
-              }
-            });
+        .forEach((name, command) -> {
+          // The options of lab belong to its script, and are described in vagrant/README.md.
+          if (rows.containsKey(name) && !name.equals("lab")) {
+            assertOptions(command, rows.get(name).get(2), "the row of " + name);
+          }
+        });
   }
 
   @Test

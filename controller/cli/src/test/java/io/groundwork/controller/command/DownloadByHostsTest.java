@@ -75,20 +75,19 @@ class DownloadByHostsTest {
     DownloadQueries host =
         new DownloadQueries(
             new HostDownloader(temp.resolve("host"), List.of(), new DownloadRetries(1, 1)));
-    run.nodes.forEach(
-        (name, node) -> {
-          node.unreachable = unreachable.contains(name) ? "no route" : "";
-          node.answers =
-              query ->
-                  offline.contains(name)
-                      ? new Answer.Failure("the connection failed", false)
-                      : host.answer((DownloadQuery<?>) query);
-          if (installed.contains(name)) {
-            node.differs(new Link("/opt/jdk/current", "17.0.12"), "target");
-          } else {
-            node.differs(UNPACKED, "present");
-          }
-        });
+    run.nodes.forEach((name, node) -> {
+      node.unreachable = unreachable.contains(name) ? "no route" : "";
+      node.answers =
+          query ->
+              offline.contains(name)
+                  ? new Answer.Failure("the connection failed", false)
+                  : host.answer((DownloadQuery<?>) query);
+      if (installed.contains(name)) {
+        node.differs(new Link("/opt/jdk/current", "17.0.12"), "target");
+      } else {
+        node.differs(UNPACKED, "present");
+      }
+    });
     run.run(command);
     assertThat(run.events.toString()).doesNotContain("hunter2");
     return run.exit();

@@ -43,14 +43,13 @@ class DueGatesTest extends InstallScenario {
     Gate mount = scenario.gate("share", MOUNT, "d", true, new AtomicReference<>(OPEN));
     scenario.phase(
         scenario.components.get("share"), "Mount", false, null, List.of(mount), file("/srv"));
-    scenario.nodes.forEach(
-        (host, node) ->
-            node.onApplied =
-                resource -> {
-                  if (resource.id().endsWith(PassedGates.PATH)) {
-                    writtenHosts.add(host);
-                  }
-                });
+    scenario.nodes.forEach((host, node) ->
+        node.onApplied =
+            resource -> {
+              if (resource.id().endsWith(PassedGates.PATH)) {
+                writtenHosts.add(host);
+              }
+            });
   }
 
   /** Runs a command, and returns the gates that have written test data. */

@@ -53,21 +53,20 @@ class EveryTrialGateTest {
     Map<String, Gate> later = plan(clusters);
     assertThat(first.keySet()).containsExactlyInAnyOrderElementsOf(allTrialGates());
 
-    first.forEach(
-        (type, gate) -> {
-          RunScenario hosts = new RunScenario();
-          hosts.host("a", "product").differs(file("/etc/product"), "content");
-          Supplier<Verdict> broken = () -> FakeQueries.check(gate, REFUSING);
+    first.forEach((type, gate) -> {
+      RunScenario hosts = new RunScenario();
+      hosts.host("a", "product").differs(file("/etc/product"), "content");
+      Supplier<Verdict> broken = () -> FakeQueries.check(gate, REFUSING);
 
-          assertThat(install(hosts, gate, broken)).as("first run, %s", type).isEqualTo(3);
-          assertThat(install(hosts, gate, broken)).as("second run, %s", type).isEqualTo(3);
-          assertThat(install(hosts, gate, () -> new Verdict.Pass("repaired"))).as(type).isZero();
-          assertThat(hosts.events(Event.GateChecked.class)).as(type).hasSize(1);
-          assertThat(install(hosts, later.get(type), broken))
-              .as("after the success, %s", type)
-              .isZero();
-          assertThat(hosts.events(Event.GateChecked.class)).as(type).isEmpty();
-        });
+      assertThat(install(hosts, gate, broken)).as("first run, %s", type).isEqualTo(3);
+      assertThat(install(hosts, gate, broken)).as("second run, %s", type).isEqualTo(3);
+      assertThat(install(hosts, gate, () -> new Verdict.Pass("repaired"))).as(type).isZero();
+      assertThat(hosts.events(Event.GateChecked.class)).as(type).hasSize(1);
+      assertThat(install(hosts, later.get(type), broken))
+          .as("after the success, %s", type)
+          .isZero();
+      assertThat(hosts.events(Event.GateChecked.class)).as(type).isEmpty();
+    });
   }
 
   private static int install(RunScenario hosts, Gate gate, Supplier<Verdict> verdict) {

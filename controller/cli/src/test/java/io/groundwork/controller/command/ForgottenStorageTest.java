@@ -65,12 +65,11 @@ class ForgottenStorageTest {
     log("20260102-100000-" + later + "-8", cluster, 0);
     List<String> question = new ArrayList<>();
 
-    run.run(
-        context -> {
-          ClusterPlan plan =
-              new Planner(context).plan(new ClusterReader(context).forPlan(Access.READ).hosts());
-          question.addAll(new ForgottenStorage(context, new RunLogs(runs)).announce(plan));
-        });
+    run.run(context -> {
+      ClusterPlan plan =
+          new Planner(context).plan(new ClusterReader(context).forPlan(Access.READ).hosts());
+      question.addAll(new ForgottenStorage(context, new RunLogs(runs)).announce(plan));
+    });
 
     assertThat(question).hasSize(warnings);
     assertThat(run.events(Finding.class))

@@ -14,17 +14,15 @@ abstract class HostRecordScenario {
   void keepWhatIsWritten() {
     for (FakeSession node : hosts.run.nodes.values()) {
       node.onApplied =
-          node.onApplied.andThen(
-              resource -> {
-                if (resource instanceof File file && file.path().equals(InstalledHosts.PATH)) {
-                  node.facts.file(InstalledHosts.REQUEST, file.content());
-                } else if (resource instanceof File file
-                    && file.path().equals(ClusterRecord.PATH)) {
-                  node.facts.file(ClusterRecord.REQUEST, file.content());
-                } else if (resource.id().equals("no file " + InstalledHosts.PATH)) {
-                  node.facts.wipe(InstalledHosts.REQUEST);
-                }
-              });
+          node.onApplied.andThen(resource -> {
+            if (resource instanceof File file && file.path().equals(InstalledHosts.PATH)) {
+              node.facts.file(InstalledHosts.REQUEST, file.content());
+            } else if (resource instanceof File file && file.path().equals(ClusterRecord.PATH)) {
+              node.facts.file(ClusterRecord.REQUEST, file.content());
+            } else if (resource.id().equals("no file " + InstalledHosts.PATH)) {
+              node.facts.wipe(InstalledHosts.REQUEST);
+            }
+          });
     }
   }
 

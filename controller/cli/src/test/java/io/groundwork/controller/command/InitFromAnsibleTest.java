@@ -124,14 +124,13 @@ class InitFromAnsibleTest {
       assertThat(init(file)).as(said).isZero();
 
       assertThat(
-              hosts(
-                  host ->
-                      "%s@%s:%d %s"
-                          .formatted(
-                              host.ssh().user(),
-                              host.address(),
-                              host.ssh().portOrDefault(),
-                              host.roles())))
+              hosts(host ->
+                  "%s@%s:%d %s"
+                      .formatted(
+                          host.ssh().user(),
+                          host.address(),
+                          host.ssh().portOrDefault(),
+                          host.roles())))
           .containsExactlyInAnyOrder(
               "k08.lan ops@k08.lan:22 [kafka]",
               "k09.lan ops@k09.lan:22 [kafka]",

@@ -162,12 +162,11 @@ class InstallFailureTest extends InstallScenario {
     assertThat(scenario.events(Event.GateChecked.class))
         .filteredOn(gate -> gate.gate().equals("round trip of a service"))
         .singleElement()
-        .satisfies(
-            gate -> {
-              assertThat(gate.verdict()).isEqualTo("never");
-              assertThat(gate.explanation())
-                  .isEqualTo("the disk is full on a: /data: 0 MiB free on /mnt");
-            });
+        .satisfies(gate -> {
+          assertThat(gate.verdict()).isEqualTo("never");
+          assertThat(gate.explanation())
+              .isEqualTo("the disk is full on a: /data: 0 MiB free on /mnt");
+        });
   }
 
   @Test

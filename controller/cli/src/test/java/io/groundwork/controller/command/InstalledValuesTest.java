@@ -54,17 +54,13 @@ class InstalledValuesTest {
     List<InstalledHost> all = new ArrayList<>();
     PlanContext hosts = cluster.planContext();
     new RunScenario(cluster)
-        .run(
-            context ->
-                hosts
-                    .inventory()
-                    .hosts()
-                    .values()
-                    .forEach(
-                        host ->
-                            all.add(
-                                InstalledHost.listed(
-                                    context.runInputs().components(), hosts, host))));
+        .run(context ->
+            hosts
+                .inventory()
+                .hosts()
+                .values()
+                .forEach(host ->
+                    all.add(InstalledHost.listed(context.runInputs().components(), hosts, host))));
     for (InstalledHost host : all) {
       cluster
           .facts(host.name())
@@ -107,13 +103,12 @@ class InstalledValuesTest {
     run.only = only;
     run.nodes
         .values()
-        .forEach(
-            node ->
-                node.answers =
-                    query ->
-                        query instanceof NodeQuery.Connect
-                            ? new Answer.Text("")
-                            : new Answer.Failure("no service runs", false));
+        .forEach(node ->
+            node.answers =
+                query ->
+                    query instanceof NodeQuery.Connect
+                        ? new Answer.Text("")
+                        : new Answer.Failure("no service runs", false));
     run.run(operation(command));
     return run.events(Finding.class).stream()
         .filter(each -> each.id().equals("installed") && each.level() == Level.ERROR)

@@ -141,7 +141,8 @@ class KubernetesUpgradeTest {
             w1 drain
             w1 upgrade of the node
             w1 upgrade of the kubelet
-            w1 uncordon""");
+            w1 uncordon\
+            """);
   }
 
   @Test
@@ -153,9 +154,8 @@ class KubernetesUpgradeTest {
 
     assertThat(scenario.exit()).as(scenario.events(Event.Failed.class).toString()).isEqualTo(2);
     assertThat(scenario.events(Event.Note.class))
-        .anyMatch(
-            note ->
-                note.text().startsWith("1. kubeadm: upgrade from 1.33.4 to 1.34.3: a snapshot"));
+        .anyMatch(note ->
+            note.text().startsWith("1. kubeadm: upgrade from 1.33.4 to 1.34.3: a snapshot"));
     assertThat(actions).isEmpty();
   }
 

@@ -54,9 +54,8 @@ class LiveChecksTest {
     scenario.phase(keeper, "Configure", CONFIGURATION, new Sysctl("vm.swappiness", "1"));
     keeper.liveChecks =
         LiveChecks.of(
-            LiveCheck.VALUES.check(
-                (nodeQueries, findings) ->
-                    Optional.ofNullable(answers.poll()).ifPresent(findings::add)));
+            LiveCheck.VALUES.check((nodeQueries, findings) ->
+                Optional.ofNullable(answers.poll()).ifPresent(findings::add)));
   }
 
   private int run(String command) {
@@ -87,10 +86,9 @@ class LiveChecksTest {
     node.differs(isJarGone ? jar : CONFIGURATION, "file");
     keeper.liveChecks =
         LiveChecks.of(
-            LiveCheck.START.check(
-                (start, findings) ->
-                    new HostCheck(findings, "a", ProgramChecklist.PROPERTY_CLASS)
-                        .error("missing", "no start", "Add it.")));
+            LiveCheck.START.check((start, findings) ->
+                new HostCheck(findings, "a", ProgramChecklist.PROPERTY_CLASS)
+                    .error("missing", "no start", "Add it.")));
 
     assertThat(run("install")).isEqualTo(exit);
     assertThat(scenario.journal.of("apply")).hasSize(isJarGone ? 1 : 0);

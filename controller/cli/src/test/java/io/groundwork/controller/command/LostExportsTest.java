@@ -96,10 +96,9 @@ class LostExportsTest extends HostRecordScenario {
   @Test
   void anExportThatALimitedResetHasDeletedIsNotMissed() {
     Stream.of(hosts.keeper, hosts.run.components.get("broker"))
-        .forEach(
-            each ->
-                each.phases.replaceAll(
-                    phase -> phase.with(Map.of("a", phase.resourcesByHost().get("a")))));
+        .forEach(each ->
+            each.phases.replaceAll(
+                phase -> phase.with(Map.of("a", phase.resourcesByHost().get("a")))));
     Stream.of("b", "c")
         .forEach(host -> hosts.run.edits.put("/hosts/" + host + "/roles", "[runtime]"));
     installExportsAndLoseThatOfA();
@@ -121,10 +120,9 @@ class LostExportsTest extends HostRecordScenario {
     hosts.keeper.dataKind = DataDirectory.Kind.EXPORT;
     hosts.keeper.dataDirectories.clear();
     Stream.of(hosts.keeper, hosts.run.components.get("broker"))
-        .forEach(
-            each ->
-                each.phases.replaceAll(
-                    phase -> phase.with(Map.of("c", phase.resourcesByHost().get("c")))));
+        .forEach(each ->
+            each.phases.replaceAll(
+                phase -> phase.with(Map.of("c", phase.resourcesByHost().get("c")))));
     Stream.of("a", "b")
         .forEach(host -> hosts.run.edits.put("/hosts/" + host + "/roles", "[runtime]"));
     hosts.run(ChangingCommand.INSTALL);

@@ -38,21 +38,17 @@ class OlderInventoryTest {
     hosts.run.edits.put("/hosts/a/address", address);
     written.clear();
     records.forEach((host, text) -> hosts.node(host).facts.file(InventoryHistory.REQUEST, text));
-    hosts.run.nodes.forEach(
-        (host, node) ->
-            node.onApplied =
-                node.onApplied.andThen(
-                    resource -> {
-                      if (resource instanceof File file
-                          && file.path().equals(InventoryHistory.PATH)) {
-                        records.put(host, file.content().strip());
-                        written.add(host);
-                      } else if (resource instanceof File.Reverted gone
-                          && gone.path().equals(InventoryHistory.PATH)) {
-                        records.remove(
-                            host, gone.content().substring(0, gone.content().length() - 1));
-                      }
-                    }));
+    hosts.run.nodes.forEach((host, node) ->
+        node.onApplied =
+            node.onApplied.andThen(resource -> {
+              if (resource instanceof File file && file.path().equals(InventoryHistory.PATH)) {
+                records.put(host, file.content().strip());
+                written.add(host);
+              } else if (resource instanceof File.Reverted gone
+                  && gone.path().equals(InventoryHistory.PATH)) {
+                records.remove(host, gone.content().substring(0, gone.content().length() - 1));
+              }
+            }));
     return hosts;
   }
 

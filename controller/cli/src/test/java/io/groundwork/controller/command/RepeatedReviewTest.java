@@ -20,15 +20,14 @@ class RepeatedReviewTest {
     Finding warning = Finding.warning("a", NfsChecklist.MOUNT_ACCESS, "what", "why", "Next.");
     hosts.keeper.findings.add(warning);
 
-    hosts.run.run(
-        context -> {
-          ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
-          PlanContext read =
-              new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR).hosts();
-          for (int pass = 0; pass < 2; pass++) {
-            review.show(read, all -> OfServices.of(context, all, (host, service) -> service));
-          }
-        });
+    hosts.run.run(context -> {
+      ChangeReview review = new ChangeReview(context, ChangingCommand.REBUILD);
+      PlanContext read =
+          new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR).hosts();
+      for (int pass = 0; pass < 2; pass++) {
+        review.show(read, all -> OfServices.of(context, all, (host, service) -> service));
+      }
+    });
 
     assertThat(hosts.run.events(Finding.class)).containsOnlyOnce(warning);
   }

@@ -322,9 +322,8 @@ class ReviewPairsTest {
       assertThat(hosts.run.events(Finding.class))
           .filteredOn(each -> each.id().equals("older-inventory"))
           // The rebuild of each reinstalled host adds what it takes back.
-          .filteredOn(
-              each ->
-                  command != ChangingCommand.REINSTALL || !each.why().startsWith("this run takes"))
+          .filteredOn(each ->
+              command != ChangingCommand.REINSTALL || !each.why().startsWith("this run takes"))
           .hasSize(age == Age.OLDER ? 1 : 0);
     }
   }

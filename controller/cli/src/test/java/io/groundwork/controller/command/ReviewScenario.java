@@ -152,24 +152,22 @@ final class ReviewScenario {
 
   /** Gives every host the record of a cluster. */
   void record(String cluster, Map<String, List<String>> marks) {
-    run.nodes.forEach(
-        (host, node) ->
-            node.facts.file(
-                ClusterRecord.REQUEST,
-                new ClusterRecord(cluster, host + ".test", marks).file().content()));
+    run.nodes.forEach((host, node) ->
+        node.facts.file(
+            ClusterRecord.REQUEST,
+            new ClusterRecord(cluster, host + ".test", marks).file().content()));
   }
 
   /** Gives every host the record of these hosts, which have all roles. */
   void recordHosts(String... names) {
     List<InstalledHost> all =
         Stream.of(names)
-            .map(
-                name ->
-                    new InstalledHost(
-                        name,
-                        name + ".test",
-                        List.of("broker", "keeper", "runtime"),
-                        Map.of("keeper.directories", List.of(DATA))))
+            .map(name ->
+                new InstalledHost(
+                    name,
+                    name + ".test",
+                    List.of("broker", "keeper", "runtime"),
+                    Map.of("keeper.directories", List.of(DATA))))
             .toList();
     String text = new InstalledHosts(1, all).file().content();
     run.nodes.values().forEach(node -> node.facts.file(InstalledHosts.REQUEST, text));

@@ -36,17 +36,16 @@ class RightClusterTest {
 
   @BeforeEach
   void watchRecords() {
-    hosts.run.nodes.forEach(
-        (host, node) ->
-            node.onApplied =
-                resource -> {
-                  if (resource instanceof File file && file.path().equals(ClusterRecord.PATH)) {
-                    written.put(host, parse(file.content()));
-                  } else if (resource instanceof File.Reverted gone
-                      && gone.path().equals(ClusterRecord.PATH)) {
-                    written.put(host, null);
-                  }
-                });
+    hosts.run.nodes.forEach((host, node) ->
+        node.onApplied =
+            resource -> {
+              if (resource instanceof File file && file.path().equals(ClusterRecord.PATH)) {
+                written.put(host, parse(file.content()));
+              } else if (resource instanceof File.Reverted gone
+                  && gone.path().equals(ClusterRecord.PATH)) {
+                written.put(host, null);
+              }
+            });
   }
 
   private static ClusterRecord parse(String text) {
@@ -95,11 +94,10 @@ class RightClusterTest {
     assertThat(hosts.run.exit()).isZero();
     assertThat(findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.level()).isEqualTo(Level.WARNING);
-              assertThat(finding.action()).endsWith("groundwork install --renamed-from prod");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.level()).isEqualTo(Level.WARNING);
+          assertThat(finding.action()).endsWith("groundwork install --renamed-from prod");
+        });
     assertThat(hosts.questions).singleElement().asString().contains("belong to the cluster prod");
     assertThat(written).isEmpty();
   }

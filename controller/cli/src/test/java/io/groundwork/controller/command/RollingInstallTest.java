@@ -75,10 +75,9 @@ class RollingInstallTest extends InstallScenario {
   void membersOfANewClusterStartWithoutAQuestion() {
     markAllMissing();
     scenario.run(
-        new InstallCommand(
-            question -> {
-              throw new AssertionError(question);
-            }));
+        new InstallCommand(question -> {
+          throw new AssertionError(question);
+        }));
 
     assertThat(scenario.exit()).isZero();
   }

@@ -112,12 +112,11 @@ class SavedPlanTest extends InstallScenario {
     assertThat(scenario.journal.of(" apply ")).isEmpty();
     assertThat(scenario.events(Event.Failed.class))
         .singleElement()
-        .satisfies(
-            failed -> {
-              assertThat(failed.host()).isEqualTo("b");
-              assertThat(failed.why()).startsWith("file /etc/broker needs a change, too;");
-              assertThat(failed.nextStep()).contains("plan --out " + saved);
-            });
+        .satisfies(failed -> {
+          assertThat(failed.host()).isEqualTo("b");
+          assertThat(failed.why()).startsWith("file /etc/broker needs a change, too;");
+          assertThat(failed.nextStep()).contains("plan --out " + saved);
+        });
   }
 
   @Test

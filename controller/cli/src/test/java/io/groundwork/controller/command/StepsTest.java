@@ -101,18 +101,16 @@ class StepsTest extends InstallScenario {
   @Test
   void noQueryThatIsNamedAfterAChangeIsMarkedAsHarmless() {
     assertThat(queries(NodeQuery.class))
-        .filteredOn(
-            query ->
-                NodeQuery.ReadOnly.class.isAssignableFrom(query)
-                    || NodeQuery.Trial.class.isAssignableFrom(query))
+        .filteredOn(query ->
+            NodeQuery.ReadOnly.class.isAssignableFrom(query)
+                || NodeQuery.Trial.class.isAssignableFrom(query))
         // It deletes only the temporary file that the same backup has written.
         .filteredOn(query -> query != EtcdQuery.DeleteSnapshot.class)
         .extracting(Class::getSimpleName)
         .contains("Layout", "RoundTrip")
-        .noneMatch(
-            name ->
-                name.matches(
-                    "(Add|Remove|Change|Delete|Elect|Return|Reload)[A-Z].*|Reassign|Throttle"));
+        .noneMatch(name ->
+            name.matches(
+                "(Add|Remove|Change|Delete|Elect|Return|Reload)[A-Z].*|Reassign|Throttle"));
   }
 
   private static Stream<Class<?>> queries(Class<?> type) {

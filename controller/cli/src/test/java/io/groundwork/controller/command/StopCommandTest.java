@@ -128,10 +128,9 @@ class StopCommandTest {
         .facts
         .unreadable("/var/lib/kafka", UnreadablePath.Cause.HANGING, "no answer");
     scenario.nodes.get("node3").whyUnwritable = Optional.of("Read-only file system");
-    scenario.run(
-        context ->
-            assertThat(new ClusterReader(context).read(Access.CHANGE).facts())
-                .containsOnlyKeys("node1"));
+    scenario.run(context ->
+        assertThat(new ClusterReader(context).read(Access.CHANGE).facts())
+            .containsOnlyKeys("node1"));
 
     assertThat(scenario.events(Event.Failed.class))
         .extracting(Event.Failed::what)

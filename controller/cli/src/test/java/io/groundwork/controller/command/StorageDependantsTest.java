@@ -161,12 +161,12 @@ class StorageDependantsTest {
       delimiter = '|',
       textBlock =
           """
-      local: {path: /data/web}       | matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]
-      hostPath: {path: /opt/local/a} | matchFields: [{key: metadata.name, operator: In, values: [w1]}]
-      csi: {driver: topolvm.io}      | matchExpressions: [{key: topology.topolvm.io/node, operator: In, values: [lost, w1]}]
-      csi: {driver: zfs.openebs.io}  | matchExpressions: [{key: rack, operator: Exists}, {key: openebs.io/nodeid, operator: In, values: [id-7]}]
-      local: {path: /dev/sdb}        | matchExpressions: [{key: slots, operator: Gt, values: ['4']}]
-      """)
+          local: {path: /data/web}       | matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]
+          hostPath: {path: /opt/local/a} | matchFields: [{key: metadata.name, operator: In, values: [w1]}]
+          csi: {driver: topolvm.io}      | matchExpressions: [{key: topology.topolvm.io/node, operator: In, values: [lost, w1]}]
+          csi: {driver: zfs.openebs.io}  | matchExpressions: [{key: rack, operator: Exists}, {key: openebs.io/nodeid, operator: In, values: [id-7]}]
+          local: {path: /dev/sdb}        | matchExpressions: [{key: slots, operator: Gt, values: ['4']}]
+          """)
   void aWorkerWithTheVolumeOfAPodIsNotRemovedUnlessItIsGone(String source, String term) {
     nodeVolume(source, term);
 

@@ -42,11 +42,10 @@ class VerifyCommandTest {
   @Test
   void aClusterThatWasStillStartingHasNoDrift() {
     List<Outcome> outcomes =
-        verify(
-            () -> {
-              scenario.nodes.get("a").drift.clear();
-              return new Verdict.Pass("one of one");
-            });
+        verify(() -> {
+          scenario.nodes.get("a").drift.clear();
+          return new Verdict.Pass("one of one");
+        });
 
     assertThat(outcomes).containsExactly(Outcome.SAME);
     assertThat(scenario.exit()).isZero();

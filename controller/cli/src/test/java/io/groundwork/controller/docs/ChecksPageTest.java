@@ -32,10 +32,9 @@ class ChecksPageTest {
     String finds =
         TARGET
             .matcher(check.finds())
-            .replaceAll(
-                link ->
-                    Matcher.quoteReplacement(
-                        "](" + PAGE.getParent().relativize(Path.of(link.group(1))) + ")"));
+            .replaceAll(link ->
+                Matcher.quoteReplacement(
+                    "](" + PAGE.getParent().relativize(Path.of(link.group(1))) + ")"));
     return "| `%s` | %s | %s | %s |\n"
         .formatted(check.id(), finds, check.reportedBy(), check.isAcceptable() ? "yes" : "no");
   }

@@ -44,11 +44,10 @@ public record Page(String name, String text) {
   List<String> links() {
     return matches("]\\(([^)\\s]+)\\)", prose()).stream()
         .filter(link -> !link.startsWith("https://"))
-        .map(
-            link ->
-                link.startsWith("#")
-                    ? name + link
-                    : Path.of(name).resolveSibling(link).normalize().toString())
+        .map(link ->
+            link.startsWith("#")
+                ? name + link
+                : Path.of(name).resolveSibling(link).normalize().toString())
         .toList();
   }
 
@@ -69,12 +68,8 @@ public record Page(String name, String text) {
     return Stream.concat(
             matches("<a id=\"([\\w-]+)\">", prose()).stream(),
             headings().stream()
-                .map(
-                    title ->
-                        title
-                            .toLowerCase(Locale.ROOT)
-                            .replaceAll("[^\\w -]", "")
-                            .replace(' ', '-')))
+                .map(title ->
+                    title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')))
         .toList();
   }
 

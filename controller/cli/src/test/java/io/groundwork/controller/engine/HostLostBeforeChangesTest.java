@@ -113,12 +113,11 @@ class HostLostBeforeChangesTest {
     assertThat(scenario.events(Event.Finding.class))
         .filteredOn(finding -> finding.level() == Event.Level.ERROR)
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.host()).isEqualTo("a");
-              assertThat(finding.seen()).contains("keeper.service", "without b");
-              assertThat(finding.why()).isEqualTo("no quorum");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.host()).isEqualTo("a");
+          assertThat(finding.seen()).contains("keeper.service", "without b");
+          assertThat(finding.why()).isEqualTo("no quorum");
+        });
   }
 
   @Test

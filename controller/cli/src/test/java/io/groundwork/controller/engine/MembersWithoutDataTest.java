@@ -138,12 +138,11 @@ class MembersWithoutDataTest {
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(scenario.journal.of("apply")).isEmpty();
     assertThat(scenario.events(Event.Finding.class))
-        .anySatisfy(
-            finding -> {
-              assertThat(finding.host()).isEqualTo("c");
-              assertThat(finding.id()).isEqualTo("data-gone");
-              assertThat(finding.level()).isEqualTo(Event.Level.ERROR);
-            });
+        .anySatisfy(finding -> {
+          assertThat(finding.host()).isEqualTo("c");
+          assertThat(finding.id()).isEqualTo("data-gone");
+          assertThat(finding.level()).isEqualTo(Event.Level.ERROR);
+        });
   }
 
   private final class DataCheckingPolicy implements RollingRestartPolicy {

@@ -109,10 +109,9 @@ class HostsRepairTest {
 
     assertThat(FindingText.problems(members.findings()))
         .hasSize(errors)
-        .allMatch(
-            line ->
-                line.matches(
-                    "E node1 listen-address: .*:9092, but is advertised at " + NAME + ":9092"));
+        .allMatch(line ->
+            line.matches(
+                "E node1 listen-address: .*:9092, but is advertised at " + NAME + ":9092"));
     assertThat(RequiredConnection.needed(cluster.planContext(), List.of(members.component())))
         .filteredOn(each -> each.to().equals("node1") && each.portEndpoint().port() == 9092)
         .hasSize(errors == 1 ? 0 : 2);

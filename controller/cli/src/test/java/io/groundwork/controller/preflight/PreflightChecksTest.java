@@ -45,20 +45,17 @@ class PreflightChecksTest {
     addresses.forEach(
         (name, address) -> conditions.put(name, new ConditionBuilder(name, address, addresses)));
     RequiredConnection.needed(cluster.planContext(), components)
-        .forEach(
-            c ->
-                attempts.put(
-                    c, new ConnectionAttempt(c, EndpointResult.OPEN, EndpointResult.OPEN)));
+        .forEach(c ->
+            attempts.put(c, new ConnectionAttempt(c, EndpointResult.OPEN, EndpointResult.OPEN)));
   }
 
   private List<Finding> all() {
     Findings findings =
-        new Findings(
-            (host, check) ->
-                components.stream()
-                    .filter(c -> cluster.host(host).has(c.schema().name()))
-                    .map(c -> c.requirements(cluster.inventory(), cluster.host(host)))
-                    .anyMatch(requirements -> requirements.isFixed(check)));
+        new Findings((host, check) ->
+            components.stream()
+                .filter(c -> cluster.host(host).has(c.schema().name()))
+                .map(c -> c.requirements(cluster.inventory(), cluster.host(host)))
+                .anyMatch(requirements -> requirements.isFixed(check)));
     Map<String, Condition> gathered = new LinkedHashMap<>();
     conditions.forEach((name, condition) -> gathered.put(name, condition.build()));
     NodeConditions nodeConditions =
@@ -210,14 +207,13 @@ class PreflightChecksTest {
 
   @Test
   void connectionsWithTheSameFailureAreOneFinding() {
-    attempts.replaceAll(
-        (c, attempt) ->
-            c.to().equals("node3") && c.portEndpoint().port() == 9092
-                ? new ConnectionAttempt(
-                    c,
-                    new EndpointResult(SystemError.NO_ANSWER, "no answer within 2000 ms"),
-                    EndpointResult.OPEN)
-                : attempt);
+    attempts.replaceAll((c, attempt) ->
+        c.to().equals("node3") && c.portEndpoint().port() == 9092
+            ? new ConnectionAttempt(
+                c,
+                new EndpointResult(SystemError.NO_ANSWER, "no answer within 2000 ms"),
+                EndpointResult.OPEN)
+            : attempt);
     conditions.get("node3").firewalls("firewalld");
     assertThat(findings())
         .containsExactly(
@@ -258,10 +254,9 @@ class PreflightChecksTest {
     packetFilter(new PacketFilter("", true, false));
     assertThat(findings()).isEmpty();
     assertThat(all())
-        .anyMatch(
-            f ->
-                f.id().equals("firewall")
-                    && f.seen().equals("firewalld is installed but disabled: no ports to open"));
+        .anyMatch(f ->
+            f.id().equals("firewall")
+                && f.seen().equals("firewalld is installed but disabled: no ports to open"));
   }
 
   @Test
@@ -403,9 +398,8 @@ class PreflightChecksTest {
     cluster.set("/hosts/node2/baseline", "{firewall: '" + setting + "'}");
     conditions.get("node2").firewalls(kind);
     EndpointResult blocked = new EndpointResult(SystemError.NO_ROUTE, "rejected");
-    attempts.replaceAll(
-        (c, open) ->
-            c.to().equals("node2") ? new ConnectionAttempt(c, blocked, EndpointResult.OPEN) : open);
+    attempts.replaceAll((c, open) ->
+        c.to().equals("node2") ? new ConnectionAttempt(c, blocked, EndpointResult.OPEN) : open);
 
     assertThat(findings())
         .isNotEmpty()

@@ -87,13 +87,12 @@ public record FileDamage(String host, String unit, List<DamagedFile> files) {
         Advice.of(HostTask.STOP_UNIT.on(host, unit), AdviceStep.run("rebuild", "--host", host));
     return of(host, unit, result.answer())
         .map(damage -> new Issue(damage.seen(), why, rebuild))
-        .map(
-            issue ->
-                Finding.of(
-                    host,
-                    DiskChecklist.DAMAGED_FILE,
-                    Level.ERROR,
-                    isNeeded ? issue.withNext(keepRunning) : issue));
+        .map(issue ->
+            Finding.of(
+                host,
+                DiskChecklist.DAMAGED_FILE,
+                Level.ERROR,
+                isNeeded ? issue.withNext(keepRunning) : issue));
   }
 
   private static Finding unchecked(String host, String unit, String why, AdviceStep atOwnRisk) {

@@ -49,12 +49,11 @@ public record HostData(Facts facts, DataRecord record, @Nullable String problem)
   /** Returns the exports and volumes that are in place, but have lost all their files. */
   public List<String> emptied() {
     return record.filled().stream()
-        .filter(
-            path ->
-                state(path)
-                    .filter(now -> now.content() == DirectoryState.Content.EMPTY)
-                    .filter(now -> entry(path).flatMap(each -> each.difference(now)).isEmpty())
-                    .isPresent())
+        .filter(path ->
+            state(path)
+                .filter(now -> now.content() == DirectoryState.Content.EMPTY)
+                .filter(now -> entry(path).flatMap(each -> each.difference(now)).isEmpty())
+                .isPresent())
         .toList();
   }
 

@@ -46,9 +46,8 @@ public final class FailureCause {
   /** Returns why a process has ended, unless its log shows something that may pass by itself. */
   public static Optional<RecognizedCause> lasting(String log, List<Sign> signs) {
     return of("", log, PresentState.unasked(signs))
-        .filter(
-            cause ->
-                cause.isPermanent() || KnownCauses.builtIn().only(PASSING).find(log).isEmpty());
+        .filter(cause ->
+            cause.isPermanent() || KnownCauses.builtIn().only(PASSING).find(log).isEmpty());
   }
 
   /** Checks whether the cause is a full disk, which also damages files, and must be freed first. */
@@ -93,11 +92,10 @@ public final class FailureCause {
     return known
         .only(LASTING)
         .find(log)
-        .or(
-            () ->
-                isFirstError
-                    ? Optional.empty()
-                    : holding(known.without(cause.name()), message, log, state))
+        .or(() ->
+            isFirstError
+                ? Optional.empty()
+                : holding(known.without(cause.name()), message, log, state))
         .or(() -> Optional.of(gone(cause, now)));
   }
 
@@ -111,10 +109,9 @@ public final class FailureCause {
         .only(SEEN)
         .find(message)
         .or(() -> known.only(DECISIVE).find(log))
-        .or(
-            () ->
-                known.find(
-                    message + "\n" + (known.find(error.entry()).isPresent() ? error.upToIt() : "")))
+        .or(() ->
+            known.find(
+                message + "\n" + (known.find(error.entry()).isPresent() ? error.upToIt() : "")))
         .or(() -> error.repetition().flatMap(again -> known.find(again.entry())))
         .or(() -> Optional.of(unknown(error)));
   }

@@ -70,9 +70,8 @@ public record PresentState(
         String port = subject.substring(subject.lastIndexOf(':') + 1);
         yield when(
             signs.stream()
-                .anyMatch(
-                    sign ->
-                        sign.kind() == Sign.Kind.PORT_CLOSED && sign.values().containsValue(port)),
+                .anyMatch(sign ->
+                    sign.kind() == Sign.Kind.PORT_CLOSED && sign.values().containsValue(port)),
             "no process listens on port " + port + " now");
       }
       case UNRESOLVED ->

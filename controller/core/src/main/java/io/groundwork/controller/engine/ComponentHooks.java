@@ -20,9 +20,8 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
 
   public List<String> dataDirectories(String name) {
     return components(name)
-        .flatMap(
-            each ->
-                each.requirements(planContext.inventory(), host(name)).dataDirectories().stream())
+        .flatMap(each ->
+            each.requirements(planContext.inventory(), host(name)).dataDirectories().stream())
         .distinct()
         .toList();
   }
@@ -31,13 +30,12 @@ public record ComponentHooks(RunContext context, PlanContext planContext) {
     ConditionRequest request =
         new ConditionRequest(host(name).address(), List.of(), List.of(), false);
     hooks(components(name))
-        .forEach(
-            each ->
-                each.checkReboot(
-                    planContext,
-                    host(name),
-                    () -> context.sessionPool().session(name).gatherConditions(request),
-                    findings));
+        .forEach(each ->
+            each.checkReboot(
+                planContext,
+                host(name),
+                () -> context.sessionPool().session(name).gatherConditions(request),
+                findings));
     hooks(context.components().stream().filter(each -> !host(name).has(each.schema().name())))
         .forEach(each -> each.checkUnlistedReboot(planContext, host(name), findings));
   }

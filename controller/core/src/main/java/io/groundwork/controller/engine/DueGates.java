@@ -74,12 +74,10 @@ public record DueGates(RunContext context) {
   private void read(PlanContext hosts) {
     hosts
         .facts()
-        .forEach(
-            (host, facts) -> {
-              if (context.isInScope(host)
-                  || InstalledCluster.of(hosts).machine(host).isInstalled()) {
-                context.passedGates().read(host, facts);
-              }
-            });
+        .forEach((host, facts) -> {
+          if (context.isInScope(host) || InstalledCluster.of(hosts).machine(host).isInstalled()) {
+            context.passedGates().read(host, facts);
+          }
+        });
   }
 }

@@ -83,15 +83,13 @@ public final class PassedGates {
   /** Returns the records that differ from those on the hosts, by host. */
   synchronized Map<String, Resource> updates() {
     Map<String, Resource> updates = new TreeMap<>();
-    recorded.forEach(
-        (host, kept) -> {
-          Set<String> lines = new TreeSet<>(kept);
-          if (lines.addAll(passedInRun) || (changedHosts.contains(host) && !lines.isEmpty())) {
-            String about = "the gates that have passed since the last change of this host.";
-            updates.put(
-                host, File.ofRecord(PATH, RecordKind.GATES.text(about, List.copyOf(lines))));
-          }
-        });
+    recorded.forEach((host, kept) -> {
+      Set<String> lines = new TreeSet<>(kept);
+      if (lines.addAll(passedInRun) || (changedHosts.contains(host) && !lines.isEmpty())) {
+        String about = "the gates that have passed since the last change of this host.";
+        updates.put(host, File.ofRecord(PATH, RecordKind.GATES.text(about, List.copyOf(lines))));
+      }
+    });
     return updates;
   }
 

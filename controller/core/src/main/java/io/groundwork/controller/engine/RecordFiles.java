@@ -46,22 +46,21 @@ public record RecordFiles(RunContext context) {
     List<Event.Failed> failures = Collections.synchronizedList(new ArrayList<>());
     HostExecutor executor = context.executor();
     List<CompletableFuture<Void>> ends = new ArrayList<>();
-    changes.forEach(
-        (host, own) -> {
-          Session.ResourceListener listener =
-              (index, drift, millis, error) -> {
-                if (error != null) {
-                  failures.add(
-                      new Issue(
-                              own.get(index).id().replaceFirst("^[^/]*(?=/)", "")
-                                  + " cannot be changed",
-                              error,
-                              "Fix the cause, then run the command again.")
-                          .failure(host));
-                }
-              };
-          ends.add(executor.start(() -> context.sessionPool().apply(host, own, listener)));
-        });
+    changes.forEach((host, own) -> {
+      Session.ResourceListener listener =
+          (index, drift, millis, error) -> {
+            if (error != null) {
+              failures.add(
+                  new Issue(
+                          own.get(index).id().replaceFirst("^[^/]*(?=/)", "")
+                              + " cannot be changed",
+                          error,
+                          "Fix the cause, then run the command again.")
+                      .failure(host));
+            }
+          };
+      ends.add(executor.start(() -> context.sessionPool().apply(host, own, listener)));
+    });
     HostExecutor.awaitAll(ends);
     return failures;
   }

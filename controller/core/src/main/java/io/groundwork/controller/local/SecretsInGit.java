@@ -56,20 +56,19 @@ public final class SecretsInGit {
       }
     }
     List<Finding> warnings = new ArrayList<>();
-    byFolder.forEach(
-        (folder, names) -> {
-          try {
-            warnings.addAll(askGit(folder.toRealPath(), names));
-          } catch (IOException e) {
-            warnings.add(
-                warning(
-                    "it is unknown whether git ignores",
-                    folder,
-                    names,
-                    ErrorMessages.describe(e),
-                    "Check with 'git status' that no commit takes these secrets."));
-          }
-        });
+    byFolder.forEach((folder, names) -> {
+      try {
+        warnings.addAll(askGit(folder.toRealPath(), names));
+      } catch (IOException e) {
+        warnings.add(
+            warning(
+                "it is unknown whether git ignores",
+                folder,
+                names,
+                ErrorMessages.describe(e),
+                "Check with 'git status' that no commit takes these secrets."));
+      }
+    });
     return warnings;
   }
 

@@ -46,17 +46,15 @@ final class ConnectionChecks {
       }
     }
     Map<Failure, List<String>> failures = new LinkedHashMap<>();
-    failed.forEach(
-        (way, ports) ->
-            failures
-                .computeIfAbsent(new Failure(way.to(), way.result(), ports), f -> new ArrayList<>())
-                .add(way.from()));
+    failed.forEach((way, ports) ->
+        failures
+            .computeIfAbsent(new Failure(way.to(), way.result(), ports), f -> new ArrayList<>())
+            .add(way.from()));
     failures.forEach((failure, from) -> report(failure, from, conditions, findings));
     failures.keySet().forEach(failure -> passed.remove(failure.to()));
-    passed.forEach(
-        (to, ports) ->
-            new HostCheck(findings, to, NetworkChecklist.CONNECTION)
-                .pass("TCP " + joined(ports) + " from all hosts that will connect"));
+    passed.forEach((to, ports) ->
+        new HostCheck(findings, to, NetworkChecklist.CONNECTION)
+            .pass("TCP " + joined(ports) + " from all hosts that will connect"));
   }
 
   private static void report(

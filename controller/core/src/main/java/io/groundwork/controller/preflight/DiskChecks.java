@@ -80,10 +80,9 @@ final class DiskChecks {
   private static void writable(HostCheck check, Facts facts, List<String> places) {
     List<String> readOnly =
         places.stream()
-            .filter(
-                p ->
-                    PathFileSystem.findMount(facts, p).stream()
-                        .anyMatch(m -> m.options().contains("ro")))
+            .filter(p ->
+                PathFileSystem.findMount(facts, p).stream()
+                    .anyMatch(m -> m.options().contains("ro")))
             .toList();
     if (readOnly.isEmpty()) {
       check.pass(String.join(", ", places));
@@ -100,11 +99,8 @@ final class DiskChecks {
     List<String> few = new ArrayList<>();
     for (String place : places) {
       PathFileSystem.findMount(facts, place)
-          .flatMap(
-              found ->
-                  condition.mounts().stream()
-                      .filter(m -> m.path().equals(found.path()))
-                      .findFirst())
+          .flatMap(found ->
+              condition.mounts().stream().filter(m -> m.path().equals(found.path())).findFirst())
           .filter(m -> !WITHOUT_INODES.contains(m.type()))
           .filter(m -> m.freeInodes() >= 0 && m.freeInodes() < FEWEST_INODES)
           .map(DiskChecks::inodes)

@@ -150,13 +150,12 @@ final class MachineChecks {
   static void examineUnique(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
     shared(conditions, c -> c.mac())
-        .forEach(
-            (mac, hosts) ->
-                clones(
-                    findings,
-                    hosts,
-                    "the same MAC address " + mac,
-                    "only one machine with this address can be reached in a network"));
+        .forEach((mac, hosts) ->
+            clones(
+                findings,
+                hosts,
+                "the same MAC address " + mac,
+                "only one machine with this address can be reached in a network"));
     Map<String, Condition> machines = new LinkedHashMap<>(conditions);
     // Containers show the product_uuid of the machine that they run on.
     machines
@@ -164,13 +163,12 @@ final class MachineChecks {
         .removeIf(
             h -> !planContext.facts().containsKey(h) || isContainer(planContext.facts().get(h)));
     shared(machines, c -> c.productId())
-        .forEach(
-            (id, hosts) ->
-                clones(
-                    findings,
-                    hosts,
-                    "the same product_uuid",
-                    "the machines are clones; Kubernetes would treat them as one node"));
+        .forEach((id, hosts) ->
+            clones(
+                findings,
+                hosts,
+                "the same product_uuid",
+                "the machines are clones; Kubernetes would treat them as one node"));
   }
 
   private static boolean isContainer(@org.jspecify.annotations.Nullable Facts facts) {

@@ -62,18 +62,17 @@ public final class PreflightChecks {
           "logs of different hosts cannot be compared, and certificates and Kafka's time-based"
               + " retention depend on the clock";
       String action = "Set the clock, and keep it synchronized with chrony or systemd-timesyncd.";
-      clockOffsetMillis.forEach(
-          (host, millis) -> {
-            long off = millis - median;
-            HostCheck check = new HostCheck(findings, host, MachineChecklist.CLOCKS_AGREE);
-            if (Math.abs(off) > WRONG_MILLIS) {
-              check.error(words(off), why, action);
-            } else if (Math.abs(off) > ODD_MILLIS) {
-              check.warning(words(off), why, action);
-            } else {
-              check.pass(words(off));
-            }
-          });
+      clockOffsetMillis.forEach((host, millis) -> {
+        long off = millis - median;
+        HostCheck check = new HostCheck(findings, host, MachineChecklist.CLOCKS_AGREE);
+        if (Math.abs(off) > WRONG_MILLIS) {
+          check.error(words(off), why, action);
+        } else if (Math.abs(off) > ODD_MILLIS) {
+          check.warning(words(off), why, action);
+        } else {
+          check.pass(words(off));
+        }
+      });
     }
 
     /**
@@ -155,10 +154,9 @@ public final class PreflightChecks {
     private static boolean isAdopted(Facts facts, ForeignInstallation found) {
       return facts.former().stream()
           .filter(member -> member.unit().startsWith(found.component()))
-          .anyMatch(
-              member ->
-                  !found.kind().equals("process")
-                      || (member.process() != null && member.process().pid() == found.pid()));
+          .anyMatch(member ->
+              !found.kind().equals("process")
+                  || (member.process() != null && member.process().pid() == found.pid()));
     }
 
     private static void report(HostCheck check, ForeignInstallation foreignInstallation) {

@@ -72,9 +72,8 @@ record ErrorBlock(
   private static ErrorBlock joined(List<ErrorBlock> group) {
     Map<String, String> causes = new TreeMap<>();
     for (ErrorBlock each : group) {
-      each.causes.forEach(
-          (host, seen) ->
-              causes.merge(host, seen, (one, two) -> one.contains(two) ? one : one + "; " + two));
+      each.causes.forEach((host, seen) ->
+          causes.merge(host, seen, (one, two) -> one.contains(two) ? one : one + "; " + two));
     }
     ErrorBlock first = group.get(0);
     List<String> notes = group.stream().flatMap(each -> each.notes.stream()).distinct().toList();
@@ -132,10 +131,9 @@ record ErrorBlock(
     StringBuilder out = new StringBuilder();
     hostsByCause.entrySet().stream()
         .limit(most)
-        .forEach(
-            each ->
-                out.append(
-                    labelled("Cause", Format.shortList(each.getValue()) + ": " + each.getKey())));
+        .forEach(each ->
+            out.append(
+                labelled("Cause", Format.shortList(each.getValue()) + ": " + each.getKey())));
     if (hostsByCause.size() > most) {
       out.append(labelled("Cause", "and " + (hostsByCause.size() - most) + " more; -v shows all"));
     }

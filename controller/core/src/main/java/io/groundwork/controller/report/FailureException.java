@@ -23,11 +23,10 @@ public class FailureException extends RuntimeException {
   /** Returns this failure, and those of other hosts that it has suppressed. */
   public List<Event.Failed> allFailures() {
     return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
-        .map(
-            each ->
-                each instanceof FailureException known
-                    ? known.failure
-                    : new Event.Failed(null, each.toString(), "", "", ExitCodes.INTERNAL_ERROR))
+        .map(each ->
+            each instanceof FailureException known
+                ? known.failure
+                : new Event.Failed(null, each.toString(), "", "", ExitCodes.INTERNAL_ERROR))
         .toList();
   }
 

@@ -64,21 +64,19 @@ final class HistorySummary implements Summary {
         .forEach(past -> runs.computeIfAbsent(past.run(), run -> new ArrayList<>()).add(past));
     List<List<String>> rows = new ArrayList<>();
     runs.values()
-        .forEach(
-            told -> {
-              Map<String, List<String>> hosts = new LinkedHashMap<>();
-              told.forEach(
-                  past ->
-                      hosts
-                          .computeIfAbsent(past.result(), result -> new ArrayList<>())
-                          .add(String.valueOf(past.host())));
-              List<String> results = new ArrayList<>();
-              hosts.forEach((result, of) -> results.add(String.join(", ", of) + ": " + result));
-              List<String> row = head(told.get(0));
-              row.add(String.valueOf(told.stream().mapToInt(ResultEvent.PastRun::changed).sum()));
-              row.add(String.join("; ", results));
-              rows.add(row);
-            });
+        .forEach(told -> {
+          Map<String, List<String>> hosts = new LinkedHashMap<>();
+          told.forEach(past ->
+              hosts
+                  .computeIfAbsent(past.result(), result -> new ArrayList<>())
+                  .add(String.valueOf(past.host())));
+          List<String> results = new ArrayList<>();
+          hosts.forEach((result, of) -> results.add(String.join(", ", of) + ": " + result));
+          List<String> row = head(told.get(0));
+          row.add(String.valueOf(told.stream().mapToInt(ResultEvent.PastRun::changed).sum()));
+          row.add(String.join("; ", results));
+          rows.add(row);
+        });
     return rows;
   }
 

@@ -52,11 +52,10 @@ final class LiveLines {
 
   List<String> of(RunState runState) {
     Map<String, Group> groups = new LinkedHashMap<>();
-    runState.openGates.forEach(
-        (gate, wait) ->
-            groups
-                .computeIfAbsent(gate.component() + ": " + gate.gate(), text -> new Group())
-                .add(gate.host(), wait.since(), wait.why()));
+    runState.openGates.forEach((gate, wait) ->
+        groups
+            .computeIfAbsent(gate.component() + ": " + gate.gate(), text -> new Group())
+            .add(gate.host(), wait.since(), wait.why()));
     for (RunState.Row row : runState.rows.values()) {
       if (!row.doing.isEmpty()) {
         groups.computeIfAbsent(row.doing, text -> new Group()).add(row.host, row.doingSince, "");

@@ -91,22 +91,18 @@ final class PhaseLines {
   /** Returns a line for each completed phase, and forgets it. */
   List<String> release(Style style) {
     List<String> lines = new ArrayList<>();
-    complete.forEach(
-        (title, changes) -> {
-          String hosts = Format.shortList(List.copyOf(changes.hosts));
-          String what =
-              changes.resources.size() <= NAMED
-                  ? String.join(", ", changes.resources)
-                  : changes.count + " changed";
-          lines.add(
-              changes.count == 0
-                  ? Format.joined(hosts, title)
-                  : Format.joined(
-                      hosts,
-                      title,
-                      style.changed(Format.oneLine(what)),
-                      Format.time(changes.millis)));
-        });
+    complete.forEach((title, changes) -> {
+      String hosts = Format.shortList(List.copyOf(changes.hosts));
+      String what =
+          changes.resources.size() <= NAMED
+              ? String.join(", ", changes.resources)
+              : changes.count + " changed";
+      lines.add(
+          changes.count == 0
+              ? Format.joined(hosts, title)
+              : Format.joined(
+                  hosts, title, style.changed(Format.oneLine(what)), Format.time(changes.millis)));
+    });
     complete.clear();
     return lines;
   }

@@ -102,18 +102,16 @@ final class PlanSummary implements Summary {
           .add(event.host());
     }
     StringBuilder out = new StringBuilder();
-    phases.forEach(
-        (phase, hostsByResource) -> {
-          out.append(out.isEmpty() ? "" : "\n").append(style.strong(phase)).append('\n');
-          hostsByResource.forEach(
-              (resource, hosts) ->
-                  out.append("  ")
-                      .append(style.changed(Format.continued(resource.id())))
-                      .append(" on ")
-                      .append(Format.shortList(List.copyOf(hosts)))
-                      .append('\n')
-                      .append(resource.differences()));
-        });
+    phases.forEach((phase, hostsByResource) -> {
+      out.append(out.isEmpty() ? "" : "\n").append(style.strong(phase)).append('\n');
+      hostsByResource.forEach((resource, hosts) ->
+          out.append("  ")
+              .append(style.changed(Format.continued(resource.id())))
+              .append(" on ")
+              .append(Format.shortList(List.copyOf(hosts)))
+              .append('\n')
+              .append(resource.differences()));
+    });
     return out.toString();
   }
 

@@ -49,13 +49,11 @@ final class PlannedSettings {
       }
     }
     Map<Shared, List<String>> shared = new LinkedHashMap<>();
-    hostsByChange.forEach(
-        (resource, changes) ->
-            changes.forEach(
-                (change, hosts) ->
-                    shared
-                        .computeIfAbsent(new Shared(resource, hosts), key -> new ArrayList<>())
-                        .addAll(change.lines().toList())));
+    hostsByChange.forEach((resource, changes) ->
+        changes.forEach((change, hosts) ->
+            shared
+                .computeIfAbsent(new Shared(resource, hosts), key -> new ArrayList<>())
+                .addAll(change.lines().toList())));
     List<String> manifests =
         drifted.stream()
             .filter(
@@ -63,18 +61,17 @@ final class PlannedSettings {
             .map(Event.ResourceDone::resource)
             .toList();
     StringBuilder out = new StringBuilder();
-    shared.forEach(
-        (key, lines) -> {
-          out.append(Format.continued(key.resource()))
-              .append(" on ")
-              .append(Format.shortList(List.copyOf(key.hosts())))
-              .append('\n');
-          int most = manifests.contains(key.resource()) ? lines.size() : MOST_LINES;
-          lines.stream().limit(most).forEach(l -> out.append("  ").append(l).append('\n'));
-          if (lines.size() > most) {
-            out.append("  ... ").append(lines.size() - most).append(" more\n");
-          }
-        });
+    shared.forEach((key, lines) -> {
+      out.append(Format.continued(key.resource()))
+          .append(" on ")
+          .append(Format.shortList(List.copyOf(key.hosts())))
+          .append('\n');
+      int most = manifests.contains(key.resource()) ? lines.size() : MOST_LINES;
+      lines.stream().limit(most).forEach(l -> out.append("  ").append(l).append('\n'));
+      if (lines.size() > most) {
+        out.append("  ... ").append(lines.size() - most).append(" more\n");
+      }
+    });
     return out.toString();
   }
 

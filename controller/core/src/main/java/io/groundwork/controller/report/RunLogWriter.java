@@ -91,13 +91,12 @@ public final class RunLogWriter {
     static void prune(Path directory, int kept) throws IOException {
       Map<String, List<Path>> runs = new TreeMap<>();
       try (Stream<Path> files = Files.list(directory)) {
-        files.forEach(
-            file -> {
-              Matcher name = OURS.matcher(file.getFileName().toString());
-              if (name.matches() && Files.isRegularFile(file)) {
-                runs.computeIfAbsent(name.group(1), run -> new ArrayList<>()).add(file);
-              }
-            });
+        files.forEach(file -> {
+          Matcher name = OURS.matcher(file.getFileName().toString());
+          if (name.matches() && Files.isRegularFile(file)) {
+            runs.computeIfAbsent(name.group(1), run -> new ArrayList<>()).add(file);
+          }
+        });
       }
       int over = runs.size() - kept;
       for (List<Path> files : runs.values()) {

@@ -34,10 +34,9 @@ final class RunSummary implements Summary {
     StringBuilder out = new StringBuilder();
     if (summary.exitCode() == ExitCodes.DONE) {
       passedGates(runState)
-          .forEach(
-              (component, names) ->
-                  out.append(Format.joined(component, "verified: " + String.join(", ", names)))
-                      .append('\n'));
+          .forEach((component, names) ->
+              out.append(Format.joined(component, "verified: " + String.join(", ", names)))
+                  .append('\n'));
     }
     for (Event.Endpoint endpoint : runState.endpoints) {
       String text =

@@ -73,12 +73,8 @@ final class SharedAdvice {
       return new Event.Failed(hosts(seen), e.what(), texts(seen), e.nextStep(), e.exitCode());
     }
     if (first instanceof Event.GateChecked e) {
-      group.forEach(
-          each ->
-              put(
-                  seen,
-                  ((Event.GateChecked) each).host(),
-                  ((Event.GateChecked) each).explanation()));
+      group.forEach(each ->
+          put(seen, ((Event.GateChecked) each).host(), ((Event.GateChecked) each).explanation()));
       return new Event.GateChecked(
           hosts(seen), e.component(), e.gate(), e.verdict(), texts(seen), e.millis(), e.reason());
     }

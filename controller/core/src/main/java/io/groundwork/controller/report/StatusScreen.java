@@ -127,19 +127,15 @@ final class StatusScreen implements Summary {
     Map<String, List<String>> byObstacle = new LinkedHashMap<>();
     hosts.stream()
         .filter(host -> host.stop() == HostRow.Stop.NO)
-        .forEach(
-            host ->
-                byObstacle
-                    .computeIfAbsent(host.obstacle(), why -> new ArrayList<>())
-                    .add(host.name()));
+        .forEach(host ->
+            byObstacle.computeIfAbsent(host.obstacle(), why -> new ArrayList<>()).add(host.name()));
     return byObstacle.entrySet().stream()
         .limit(most)
-        .map(
-            each ->
-                Format.shortList(each.getValue())
-                    + " must not stop: "
-                    + Format.oneLine(each.getKey())
-                    + "\n")
+        .map(each ->
+            Format.shortList(each.getValue())
+                + " must not stop: "
+                + Format.oneLine(each.getKey())
+                + "\n")
         .collect(Collectors.joining());
   }
 
@@ -153,11 +149,10 @@ final class StatusScreen implements Summary {
           .addAll(Stream.ofNullable(line.host()).toList());
     }
     List<String> texts = new ArrayList<>();
-    hosts.forEach(
-        (key, names) ->
-            texts.add(
-                Format.joined(Format.shortList(names), key.get(0), key.get(1) + ": " + key.get(2))
-                    + "\n"));
+    hosts.forEach((key, names) ->
+        texts.add(
+            Format.joined(Format.shortList(names), key.get(0), key.get(1) + ": " + key.get(2))
+                + "\n"));
     return texts;
   }
 

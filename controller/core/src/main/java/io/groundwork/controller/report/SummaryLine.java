@@ -46,9 +46,8 @@ final class SummaryLine {
     List<String> failed =
         runState.failures.stream()
             .filter(failure -> failure.exitCode() == summary.exitCode())
-            .map(
-                failure ->
-                    Format.joined(failure.host() == null ? "" : failure.host(), failure.what()))
+            .map(failure ->
+                Format.joined(failure.host() == null ? "" : failure.host(), failure.what()))
             .distinct()
             .toList();
     if (failed.isEmpty()) {

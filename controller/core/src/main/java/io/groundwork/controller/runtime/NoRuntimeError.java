@@ -75,21 +75,21 @@ final class NoRuntimeError {
     Optional<Temurin> build = Temurin.of(platform.arch());
     if (option != null) {
       return """
-          Put the .tar.gz of a JDK that runs on the node (Java 17 or later, with 'jdk' in its name) \
-          into a folder, and name the folder with %s DIR. Eclipse Temurin for %s needs only glibc 2.17: %s\
-          """
+      Put the .tar.gz of a JDK that runs on the node (Java 17 or later, with 'jdk' in its name) \
+      into a folder, and name the folder with %s DIR. Eclipse Temurin for %s needs only glibc 2.17: %s\
+      """
           .formatted(
               option, platform.arch(), build.map(Temurin::url).orElse("https://adoptium.net"));
     }
     return """
-        Set components.agent.runtime_jdk to a JDK that runs on the node. Eclipse Temurin for %s \
-        (https://adoptium.net) needs only glibc 2.17. If the inventory has jdk.archive, give it and its \
-        digest the values below instead. Otherwise add under components:
-          agent:
-            runtime_jdk:
-              archive: %s
-              sha256: %s\
-        """
+    Set components.agent.runtime_jdk to a JDK that runs on the node. Eclipse Temurin for %s \
+    (https://adoptium.net) needs only glibc 2.17. If the inventory has jdk.archive, give it and its \
+    digest the values below instead. Otherwise add under components:
+      agent:
+        runtime_jdk:
+          archive: %s
+          sha256: %s\
+    """
         .formatted(
             platform.arch(),
             build.map(Temurin::url).orElse("PATH_OR_URL_OF_THE_TAR_GZ"),

@@ -87,15 +87,14 @@ final class Identities {
 
   private void add(Identity identity) {
     identities.putIfAbsent(identity.key(), identity);
-    certificates.forEach(
-        (file, certificate) -> {
-          if (certificate.certified().equals(identity.key())) {
-            String expired = certificate.expiry().map(end -> " (expired " + end + ")").orElse("");
-            identities.putIfAbsent(
-                certificate,
-                new Identity(certificate, identity.signer(), "the certificate " + file + expired));
-          }
-        });
+    certificates.forEach((file, certificate) -> {
+      if (certificate.certified().equals(identity.key())) {
+        String expired = certificate.expiry().map(end -> " (expired " + end + ")").orElse("");
+        identities.putIfAbsent(
+            certificate,
+            new Identity(certificate, identity.signer(), "the certificate " + file + expired));
+      }
+    });
   }
 
   private void addAgentKeys() {

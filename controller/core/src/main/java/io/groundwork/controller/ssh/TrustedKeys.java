@@ -76,17 +76,16 @@ record TrustedKeys(List<Entry> keys, List<Entry> authorities, List<Entry> revoke
   /** Returns the error for a key that is revoked. */
   Optional<SessionException> revocation(SshTarget sshTarget, HostKey key) {
     return find(revoked, key)
-        .map(
-            entry ->
-                new SessionException(
-                    sshTarget.host(),
-                    "host key revoked",
-                    sshTarget.endpoint()
-                        + " presented "
-                        + entry.key().fingerprint()
-                        + ", which is revoked in "
-                        + entry.place(),
-                    "Find out why the key was revoked, and create a new host key."));
+        .map(entry ->
+            new SessionException(
+                sshTarget.host(),
+                "host key revoked",
+                sshTarget.endpoint()
+                    + " presented "
+                    + entry.key().fingerprint()
+                    + ", which is revoked in "
+                    + entry.place(),
+                "Find out why the key was revoked, and create a new host key."));
   }
 
   private static Optional<Entry> find(List<Entry> entries, HostKey key) {

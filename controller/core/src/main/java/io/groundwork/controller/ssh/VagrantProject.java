@@ -87,13 +87,12 @@ public final class VagrantProject {
       return created().values().stream()
           .filter(machine -> machine.hostName().equals(host))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new NoAnswerException(
-                      host,
-                      "not created",
-                      "Vagrant has created no machine of this name in " + folder,
-                      "Run 'vagrant up' there. The host must have a name that 'vagrant status' lists."));
+          .orElseThrow(() ->
+              new NoAnswerException(
+                  host,
+                  "not created",
+                  "Vagrant has created no machine of this name in " + folder,
+                  "Run 'vagrant up' there. The host must have a name that 'vagrant status' lists."));
     } catch (IOException e) {
       throw failed(host, e);
     }

@@ -90,10 +90,8 @@ class HostDownloaderTest {
   void anArchiveLargerThanTheFreeSpaceIsRefusedBeforehand() {
     mirror.announcesLength = false;
 
-    assertThatThrownBy(
-            () ->
-                downloader.tryFirstByte(
-                    download(mirror.url("/kafka.tgz")).source(), null, 1L << 55))
+    assertThatThrownBy(() ->
+            downloader.tryFirstByte(download(mirror.url("/kafka.tgz")).source(), null, 1L << 55))
         .hasMessageContainingAll("MB in " + home, "are free");
   }
 
@@ -143,10 +141,9 @@ class HostDownloaderTest {
 
   @Test
   void theEndOfTheRunEndsADownload() {
-    assertThatThrownBy(
-            () ->
-                downloader.open(
-                    download(mirror.url("/kafka.tgz")), (name, got, of) -> downloader.close()))
+    assertThatThrownBy(() ->
+            downloader.open(
+                download(mirror.url("/kafka.tgz")), (name, got, of) -> downloader.close()))
         .hasMessage("the run has ended");
     assertThat(home).isEmptyDirectory();
   }

@@ -82,11 +82,10 @@ public class FakeComponent implements InstalledValues, StorageProvider {
       LiveChecks.of(
           LiveCheck.EDITS.check((nodeQueries, into) -> editFindings.forEach(into::add)),
           LiveCheck.MEMBERS.check((nodeQueries, into) -> memberFindings.forEach(into::add)),
-          LiveCheck.CHANGES.check(
-              (changes, into) -> {
-                changeFindings.forEach(into::add);
-                losses.forEach(into::addLoss);
-              }),
+          LiveCheck.CHANGES.check((changes, into) -> {
+            changeFindings.forEach(into::add);
+            losses.forEach(into::addLoss);
+          }),
           LiveCheck.START.check((start, into) -> startFindings.forEach(into::add)));
   public Function<PlanContext, LiveChecks> liveChecksOf = hosts -> liveChecks;
   public Function<RunControl, LiveStages> liveStages = run -> LiveStages.NONE;
@@ -153,12 +152,11 @@ public class FakeComponent implements InstalledValues, StorageProvider {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     phase
         .resourcesByHost()
-        .forEach(
-            (host, resources) -> {
-              if (planContext.facts().containsKey(host)) {
-                work.put(host, resources);
-              }
-            });
+        .forEach((host, resources) -> {
+          if (planContext.facts().containsKey(host)) {
+            work.put(host, resources);
+          }
+        });
     return phase.with(work);
   }
 

@@ -372,11 +372,10 @@ public class FakeSession implements Session {
         .map(
             each -> new PortResults.Target(each.address(), each.port(), PortResults.Protocol.OTHER))
         .map(ports)
-        .map(
-            result ->
-                result.outcome() == PortResults.Outcome.DROPPED
-                    ? new EndpointResult(SystemError.NO_ANSWER, result.detail())
-                    : EndpointResult.OPEN)
+        .map(result ->
+            result.outcome() == PortResults.Outcome.DROPPED
+                ? new EndpointResult(SystemError.NO_ANSWER, result.detail())
+                : EndpointResult.OPEN)
         .toList();
   }
 

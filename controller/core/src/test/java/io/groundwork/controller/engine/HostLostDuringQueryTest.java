@@ -21,12 +21,11 @@ class HostLostDuringQueryTest {
 
   @Test
   void theHostIsReportedOnceAsUnreachable() {
-    scenario.run(
-        context -> {
-          context.sessionPool().add(scenario.nodes.get("a").open());
-          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
-          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
-        });
+    scenario.run(context -> {
+      context.sessionPool().add(scenario.nodes.get("a").open());
+      assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
+      assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
+    });
     assertThat(scenario.exit()).isEqualTo(4);
     assertThat(scenario.events(Event.Failed.class))
         .singleElement()
@@ -35,24 +34,22 @@ class HostLostDuringQueryTest {
 
   @Test
   void aHostThatWasReportedBeforeIsNotReportedAgain() {
-    scenario.run(
-        context -> {
-          context.sessionPool().add(scenario.nodes.get("a").open());
-          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
-          context.sessionPool().markLossReported("a");
-        });
+    scenario.run(context -> {
+      context.sessionPool().add(scenario.nodes.get("a").open());
+      assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
+      context.sessionPool().markLossReported("a");
+    });
     assertThat(scenario.events(Event.Failed.class)).isEmpty();
   }
 
   @Test
   void anInterruptedQueryLosesNoHost() {
-    scenario.run(
-        context -> {
-          context.sessionPool().add(scenario.nodes.get("a").open());
-          Thread.currentThread().interrupt();
-          assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
-          assertThat(Thread.interrupted()).isTrue();
-        });
+    scenario.run(context -> {
+      context.sessionPool().add(scenario.nodes.get("a").open());
+      Thread.currentThread().interrupt();
+      assertThat(context.sessionPool().send("a", QUERY)).isInstanceOf(Answer.Failure.class);
+      assertThat(Thread.interrupted()).isTrue();
+    });
     assertThat(scenario.events(Event.Failed.class)).isEmpty();
     assertThat(scenario.exit()).isZero();
   }

@@ -118,12 +118,11 @@ public final class RunScenario {
       List<Gate> gates,
       Resource... work) {
     Map<String, List<Resource>> all = new LinkedHashMap<>();
-    roles.forEach(
-        (host, has) -> {
-          if (has.contains(of.name)) {
-            all.put(host, List.of(work));
-          }
-        });
+    roles.forEach((host, has) -> {
+      if (has.contains(of.name)) {
+        all.put(host, List.of(work));
+      }
+    });
     Phase phase =
         new Phase(of.name, title, false, ahead, false, all, rollingRestartPolicy, gates, List.of());
     of.phases.add(phase);
@@ -145,12 +144,11 @@ public final class RunScenario {
 
   /** Adds drift for the resource on every host that has the component. */
   public void differs(String component, Resource resource, String what) {
-    roles.forEach(
-        (host, has) -> {
-          if (has.contains(component)) {
-            nodes.get(host).differs(resource, what);
-          }
-        });
+    roles.forEach((host, has) -> {
+      if (has.contains(component)) {
+        nodes.get(host).differs(resource, what);
+      }
+    });
   }
 
   public HostStates run(Operation operation) {
@@ -219,13 +217,12 @@ public final class RunScenario {
   private Inventory inventory() {
     HostsYaml yaml = HostsYaml.of("cluster: test");
     Map<String, ComponentSchema> schemas = new LinkedHashMap<>();
-    roles.forEach(
-        (host, has) -> {
-          yaml.set(
-              "/hosts/" + host,
-              "{address: %s.test, roles: [%s]}".formatted(host, String.join(", ", has)));
-          has.forEach(role -> schemas.put(role, FakeComponent.of(role, null).schema()));
-        });
+    roles.forEach((host, has) -> {
+      yaml.set(
+          "/hosts/" + host,
+          "{address: %s.test, roles: [%s]}".formatted(host, String.join(", ", has)));
+      has.forEach(role -> schemas.put(role, FakeComponent.of(role, null).schema()));
+    });
     edits.forEach(yaml::set);
     return yaml.load(List.copyOf(schemas.values()));
   }

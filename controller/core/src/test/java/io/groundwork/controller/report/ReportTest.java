@@ -180,10 +180,9 @@ class ReportTest {
       report.finish(new HostStates(2, List.of("node1"), List.of(), List.of(), List.of("node2")));
     }
     assertThat(console.out.toString().lines())
-        .anyMatch(
-            line ->
-                line.startsWith("Done, except on hosts out of reach (exit 4): 2 hosts, 1 changed")
-                    && line.endsWith("cannot connect: node2; complete: node1"));
+        .anyMatch(line ->
+            line.startsWith("Done, except on hosts out of reach (exit 4): 2 hosts, 1 changed")
+                && line.endsWith("cannot connect: node2; complete: node1"));
   }
 
   @Test

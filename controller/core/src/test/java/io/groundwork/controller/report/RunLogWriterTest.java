@@ -94,10 +94,9 @@ class RunLogWriterTest {
         .anyMatch(line -> line.contains("\"event\":\"inventory\"") && line.contains("\"lab\""))
         .anyMatch(line -> line.contains("\"event\":\"host\"") && line.contains("[\"kafka\"]"))
         .anyMatch(line -> line.contains("\"event\":\"doing\""))
-        .anyMatch(
-            line ->
-                line.contains("\"kind\":\"transfer\"")
-                    && line.contains("\"bytes\":3000000,\"millis\":40"))
+        .anyMatch(line ->
+            line.contains("\"kind\":\"transfer\"")
+                && line.contains("\"bytes\":3000000,\"millis\":40"))
         .anyMatch(line -> line.contains("\"wanted\":\"b\\n\""))
         .noneMatch(line -> line.contains("hunter22"))
         .noneMatch(line -> line.contains("5 %"));

@@ -269,10 +269,9 @@ class SummaryTest {
       report.finish(HostStates.of(1));
     }
     assertThat(console.out.toString().lines())
-        .anyMatch(
-            line ->
-                line.startsWith("Drift found (exit 3)")
-                    && line.contains("differ from the inventory: 1 on node1"))
+        .anyMatch(line ->
+            line.startsWith("Drift found (exit 3)")
+                && line.contains("differ from the inventory: 1 on node1"))
         .contains("node1 · kafka · Configure · file /etc/x differs (content)");
   }
 

@@ -170,14 +170,13 @@ class AgentSessionTest {
   void delayedRepliesArrive() throws Exception {
     CountDownLatch letGo = new CountDownLatch(1);
     CompletableFuture<String> host =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return open(in -> FaultyStreams.hold(in, letGo)).gatherFacts(List.of()).hostname();
-              } catch (IOException e) {
-                throw new AssertionError(e);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return open(in -> FaultyStreams.hold(in, letGo)).gatherFacts(List.of()).hostname();
+          } catch (IOException e) {
+            throw new AssertionError(e);
+          }
+        });
     assertThat(host).isNotDone();
     letGo.countDown();
     assertThat(host.get(20, TimeUnit.SECONDS)).isEqualTo("h");

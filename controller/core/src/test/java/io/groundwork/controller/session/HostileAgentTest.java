@@ -84,24 +84,21 @@ class HostileAgentTest {
 
   @Test
   void endlessObservationsEndTheConnection() {
-    assertThatThrownBy(
-            () ->
-                observed(
-                    (id, out) -> {
-                      while (true) {
-                        out.send(id, new Reply.Observed(List.of()));
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            observed((id, out) -> {
+              while (true) {
+                out.send(id, new Reply.Observed(List.of()));
+              }
+            }))
         .isInstanceOf(SessionException.class)
         .hasMessageContaining("more data than requested");
   }
 
   @Test
   void moreObservationsThanRequestedAreRefused() {
-    assertThatThrownBy(
-            () ->
-                observed(
-                    (id, out) -> out.send(id, new Reply.Observed(Collections.nCopies(1000, SEEN)))))
+    assertThatThrownBy(() ->
+            observed(
+                (id, out) -> out.send(id, new Reply.Observed(Collections.nCopies(1000, SEEN)))))
         .isInstanceOf(SessionException.class)
         .hasMessageContaining("more observations than the 1");
   }
@@ -116,11 +113,10 @@ class HostileAgentTest {
   @Test
   void theRequestedObservationIsAccepted() throws IOException {
     assertThat(
-            observed(
-                (id, out) -> {
-                  out.send(id, new Reply.Observed(List.of(SEEN)));
-                  out.send(id, new Reply.Done());
-                }))
+            observed((id, out) -> {
+              out.send(id, new Reply.Observed(List.of(SEEN)));
+              out.send(id, new Reply.Done());
+            }))
         .hasSize(1);
   }
 

@@ -174,19 +174,18 @@ public final class LoopbackSshd implements AutoCloseable {
     public void start(ChannelSession channel, Environment env) {
       env.addSignalListener((signalled, signal) -> signals.add(signal.name()));
       Thread thread =
-          new Thread(
-              () -> {
-                int status = 1;
-                try {
-                  status = program.run(line, in, out, err);
-                  out.flush();
-                  err.flush();
-                } catch (Exception e) {
-                  // The client disconnected or the program failed. Both end the command.
-                } finally {
-                  exit.onExit(status);
-                }
-              });
+          new Thread(() -> {
+            int status = 1;
+            try {
+              status = program.run(line, in, out, err);
+              out.flush();
+              err.flush();
+            } catch (Exception e) {
+              // The client disconnected or the program failed. Both end the command.
+            } finally {
+              exit.onExit(status);
+            }
+          });
       thread.setDaemon(true);
       thread.start();
     }

@@ -52,30 +52,27 @@ class RejectedPasswordsTest extends SshConnectorScenario {
   void sudoGetsAWrongPasswordOnceAndIsKilledBeforeItCountsAnother() throws Exception {
     CompletableFuture<List<String>> signalsAtEndOfInput = new CompletableFuture<>();
     List<String> typed = new CopyOnWriteArrayList<>();
-    sshd.run(
-        (line, in, out, err) -> {
-          byte[] prompt =
-              line.substring(line.indexOf('['), line.indexOf(']') + 1)
-                  .getBytes(StandardCharsets.UTF_8);
-          BufferedReader lines =
-              new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-          while (true) {
-            err.write(prompt);
-            err.flush();
-            String answer = null;
-            try {
-              answer = lines.readLine();
-            } finally {
-              if (answer == null) {
-                signalsAtEndOfInput.complete(List.copyOf(sshd.signals()));
-              }
-            }
-            if (answer == null) {
-              return 1;
-            }
-            typed.add(answer);
+    sshd.run((line, in, out, err) -> {
+      byte[] prompt =
+          line.substring(line.indexOf('['), line.indexOf(']') + 1).getBytes(StandardCharsets.UTF_8);
+      BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+      while (true) {
+        err.write(prompt);
+        err.flush();
+        String answer = null;
+        try {
+          answer = lines.readLine();
+        } finally {
+          if (answer == null) {
+            signalsAtEndOfInput.complete(List.copyOf(sshd.signals()));
           }
-        });
+        }
+        if (answer == null) {
+          return 1;
+        }
+        typed.add(answer);
+      }
+    });
     Host host = host("user: ops, key: " + key, "mistyped");
 
     assertThat(List.of(refusal(host), refusal(host)))

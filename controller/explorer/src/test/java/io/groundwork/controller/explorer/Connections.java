@@ -117,11 +117,10 @@ record Connections(List<String> addresses, Path folder) {
 
   private List<String> open(String protocol) {
     return addresses.stream()
-        .flatMap(
-            address ->
-                PORTS.get(protocol).stream()
-                    .filter(port -> accepts(address, port))
-                    .map(port -> address + ":" + port))
+        .flatMap(address ->
+            PORTS.get(protocol).stream()
+                .filter(port -> accepts(address, port))
+                .map(port -> address + ":" + port))
         .toList();
   }
 

@@ -74,12 +74,12 @@ final class Coverage {
   String summary() {
     List<String> kinds = StepGenerator.kindNames();
     return """
-        steps: %d in %d minutes
-        pairs: %d of %d
-        worlds: %s
-        outcomes: %s
-        kinds that never ran: %s
-        """
+    steps: %d in %d minutes
+    pairs: %d of %d
+    worlds: %s
+    outcomes: %s
+    kinds that never ran: %s
+    """
         .formatted(
             rows.size(),
             rows.stream().mapToLong(Row::seconds).sum() / 60,

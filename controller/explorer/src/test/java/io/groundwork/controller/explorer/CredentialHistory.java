@@ -38,22 +38,19 @@ final class CredentialHistory {
   List<Credential> update(InventoryVersion inventory, List<Credential> present) {
     use(inventory);
     List<Credential> refused = new ArrayList<>();
-    renewals.forEach(
-        (old, renewal) -> {
-          Optional<Credential> now =
-              present.stream().filter(each -> each.holder().equals(old.holder())).findAny();
-          if (now.isEmpty() || renewal(old, inventory) > renewal) {
-            retired.add(old);
-          }
-          if (retired.contains(old) || !now.orElseThrow().form().equals(old.form())) {
-            refused.add(old);
-          }
-        });
-    present.forEach(
-        each ->
-            renewals.putIfAbsent(
-                each,
-                used.stream().mapToLong(version -> renewal(each, version)).max().orElseThrow()));
+    renewals.forEach((old, renewal) -> {
+      Optional<Credential> now =
+          present.stream().filter(each -> each.holder().equals(old.holder())).findAny();
+      if (now.isEmpty() || renewal(old, inventory) > renewal) {
+        retired.add(old);
+      }
+      if (retired.contains(old) || !now.orElseThrow().form().equals(old.form())) {
+        refused.add(old);
+      }
+    });
+    present.forEach(each ->
+        renewals.putIfAbsent(
+            each, used.stream().mapToLong(version -> renewal(each, version)).max().orElseThrow()));
     return refused;
   }
 

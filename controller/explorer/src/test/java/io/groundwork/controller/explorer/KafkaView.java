@@ -97,12 +97,11 @@ final class KafkaView implements AutoCloseable {
     }
     for (String group : groups) {
       await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-          .forEach(
-              (partition, offset) -> {
-                if (offset != null) {
-                  content.commits().put(new Ledger.Reader(group, partition), offset.offset());
-                }
-              });
+          .forEach((partition, offset) -> {
+            if (offset != null) {
+              content.commits().put(new Ledger.Reader(group, partition), offset.offset());
+            }
+          });
     }
     return content;
   }
@@ -119,14 +118,13 @@ final class KafkaView implements AutoCloseable {
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       topics.stream()
           .flatMap(topic -> producer.partitionsFor(topic).stream())
-          .map(
-              each -> {
-                Duration age = Duration.ofDays(each.topic().equals("archive") ? 2 : 0);
-                long time = Instant.now().minus(age).toEpochMilli();
-                return producer.send(
-                    new ProducerRecord<>(
-                        each.topic(), each.partition(), time, "health", "x".repeat(8000)));
-              })
+          .map(each -> {
+            Duration age = Duration.ofDays(each.topic().equals("archive") ? 2 : 0);
+            long time = Instant.now().minus(age).toEpochMilli();
+            return producer.send(
+                new ProducerRecord<>(
+                    each.topic(), each.partition(), time, "health", "x".repeat(8000)));
+          })
           .toList()
           .forEach(KafkaView::await);
     }
@@ -149,25 +147,22 @@ final class KafkaView implements AutoCloseable {
       String subject = "kafka topic " + topic.name() + " ";
       topic
           .partitions()
-          .forEach(
-              each ->
-                  lines.add(
-                      subject
-                          + "replicas of partition "
-                          + each.partition()
-                          + " = "
-                          + each.replicas().size()));
+          .forEach(each ->
+              lines.add(
+                  subject
+                      + "replicas of partition "
+                      + each.partition()
+                      + " = "
+                      + each.replicas().size()));
       ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
       await(admin.describeConfigs(List.of(resource)).all()).get(resource).entries().stream()
           .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
           .forEach(entry -> lines.add(subject + entry.name() + " = " + entry.value()));
     }
     await(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
-        .forEach(
-            (entity, limits) ->
-                limits.forEach(
-                    (name, limit) ->
-                        lines.add("kafka quota " + entity.entries() + " " + name + " = " + limit)));
+        .forEach((entity, limits) ->
+            limits.forEach((name, limit) ->
+                lines.add("kafka quota " + entity.entries() + " " + name + " = " + limit)));
     if (connection.containsKey("security.protocol")) {
       await(admin.describeAcls(AclBindingFilter.ANY).values())
           .forEach(acl -> lines.add("kafka acl " + acl.entry().principal() + " = " + acl));
@@ -203,16 +198,14 @@ final class KafkaView implements AutoCloseable {
         admin.describeTopics(topics, new DescribeTopicsOptions().includeAuthorizedOperations(true));
     described
         .topicNameValues()
-        .forEach(
-            (topic, answer) -> {
-              if (isAuthorized(answer)) {
-                await(answer)
-                    .authorizedOperations()
-                    .forEach(
-                        operation ->
-                            allowed.add(operation.name().toLowerCase(Locale.ROOT) + " " + topic));
-              }
-            });
+        .forEach((topic, answer) -> {
+          if (isAuthorized(answer)) {
+            await(answer)
+                .authorizedOperations()
+                .forEach(operation ->
+                    allowed.add(operation.name().toLowerCase(Locale.ROOT) + " " + topic));
+          }
+        });
     for (String name : Permissions.NAMES) {
       if (isAuthorized(admin.listConsumerGroupOffsets(name).all())) {
         allowed.add("groups " + name);

@@ -81,11 +81,10 @@ final class LabCluster implements ExploredCluster {
     if (step.runs("failover")) {
       // The operator stops the clients of the topics that the file lists. A source that is gone has
       // none.
-      sourceTopics.removeIf(
-          topic ->
-              step.runs("failover east --gone")
-                  || inventory.mirroredTopics().contains(topic)
-                  || inventory.has("kafka-connect/mirrors/east/names"));
+      sourceTopics.removeIf(topic ->
+          step.runs("failover east --gone")
+              || inventory.mirroredTopics().contains(topic)
+              || inventory.has("kafka-connect/mirrors/east/names"));
     }
     if (step.runs("failover east --gone")) {
       // A mirror knows no group from its source's last seconds. The check afterwards judges the

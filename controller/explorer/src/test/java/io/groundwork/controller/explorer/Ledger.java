@@ -52,22 +52,19 @@ final class Ledger {
    */
   synchronized List<String> lostIn(Content content) {
     List<String> lost = new ArrayList<>(missingMessages(content, topics()));
-    commits.forEach(
-        (reader, offset) -> {
-          if (content.commits().getOrDefault(reader, -1L) < offset) {
-            lost.add(
-                reader + " committed " + offset + ", and has " + content.commits().get(reader));
-          }
-        });
+    commits.forEach((reader, offset) -> {
+      if (content.commits().getOrDefault(reader, -1L) < offset) {
+        lost.add(reader + " committed " + offset + ", and has " + content.commits().get(reader));
+      }
+    });
     return lost;
   }
 
   synchronized List<String> missingMessages(Content content, List<String> topics) {
     return messages.stream()
-        .filter(
-            message ->
-                topics.contains(message.partition().topic())
-                    && !content.messages().containsKey(message))
+        .filter(message ->
+            topics.contains(message.partition().topic())
+                && !content.messages().containsKey(message))
         .map(Message::toString)
         .toList();
   }
@@ -79,24 +76,21 @@ final class Ledger {
     List<String> skipping = new ArrayList<>();
     source
         .commits()
-        .forEach(
-            (reader, offset) -> {
-              Long next = standby.commits().get(reader);
-              boolean skips =
-                  next == null
-                      ? offset > 0
-                      : source.messages().entrySet().stream()
-                          .filter(
-                              each ->
-                                  each.getKey().partition().equals(reader.partition())
-                                      && each.getValue() >= offset)
-                          .anyMatch(
-                              unread ->
-                                  standby.messages().getOrDefault(unread.getKey(), -1L) < next);
-              if (skips && topics.contains(reader.partition().topic())) {
-                skipping.add(reader + " was at " + offset + ", and continues at " + next);
-              }
-            });
+        .forEach((reader, offset) -> {
+          Long next = standby.commits().get(reader);
+          boolean skips =
+              next == null
+                  ? offset > 0
+                  : source.messages().entrySet().stream()
+                      .filter(each ->
+                          each.getKey().partition().equals(reader.partition())
+                              && each.getValue() >= offset)
+                      .anyMatch(
+                          unread -> standby.messages().getOrDefault(unread.getKey(), -1L) < next);
+          if (skips && topics.contains(reader.partition().topic())) {
+            skipping.add(reader + " was at " + offset + ", and continues at " + next);
+          }
+        });
     return skipping;
   }
 

@@ -147,10 +147,9 @@ class AvailabilityRisksTest {
                 .rollingRestartPolicy("kafka")
                 .availabilityRisks(List.of("node1"), nodeQueries))
         .extracting(Finding::action)
-        .allMatch(
-            action ->
-                action.startsWith(
-                    "Add replicas: set components.kafka.topics: {one: {replicas: 3}, two: {replicas: 3}} and run install."))
+        .allMatch(action ->
+            action.startsWith(
+                "Add replicas: set components.kafka.topics: {one: {replicas: 3}, two: {replicas: 3}} and run install."))
         .allMatch(action -> action.endsWith("set components.kafka.unprotected: [one, two]"));
     assertThat(
             PlanContextBuilder.nodes(1)

@@ -65,15 +65,15 @@ class LoggingTest {
       delimiter = '|',
       textBlock =
           """
-   {} | {levels: {aa.b: DEBUG}} | {aa.b=DEBUG}
-   {levels: {aa: ERROR, aa.b: DEBUG}} | {levels: {aa: ERROR}} | {aa.b=ERROR}
-   {levels: {aa: OFF}} | {} | {aa=INFO}
-   {levels: {kafka.request.logger: TRACE}} | {} | {kafka.request.logger=WARN}
-   {} | {levels: {root: ERROR}} | {=ERROR, kafka.network.RequestChannel$=WARN, kafka.request.logger=WARN}
-   {} | {levels: {aa: OFF}} |
-   {} | {levels: {aa: DEBUG}, keep: 3} |
-   {levels: {aa: DEBUG}} | {levels: {aa: DEBUG}} |
-   """)
+          {} | {levels: {aa.b: DEBUG}} | {aa.b=DEBUG}
+          {levels: {aa: ERROR, aa.b: DEBUG}} | {levels: {aa: ERROR}} | {aa.b=ERROR}
+          {levels: {aa: OFF}} | {} | {aa=INFO}
+          {levels: {kafka.request.logger: TRACE}} | {} | {kafka.request.logger=WARN}
+          {} | {levels: {root: ERROR}} | {=ERROR, kafka.network.RequestChannel$=WARN, kafka.request.logger=WARN}
+          {} | {levels: {aa: OFF}} |
+          {} | {levels: {aa: DEBUG}, keep: 3} |
+          {levels: {aa: DEBUG}} | {levels: {aa: DEBUG}} |
+          """)
   void onlyAnEditOfLevelsIsSetAtRunTime(String before, String after, String set) {
     for (int kafka : List.of(3, 4)) {
       String path = kafka == 4 ? "/etc/kafka/log4j2.yaml" : "/etc/kafka/log4j.properties";
@@ -86,9 +86,8 @@ class LoggingTest {
       cluster.set("/components/kafka/logging", after);
       assertThat(cluster.resources("kafka", "node1"))
           .filteredOn(KafkaLogLevels.class::isInstance)
-          .map(
-              each ->
-                  ((KafkaQuery.SetLogLevels) ((KafkaLogLevels) each).change()).levels().toString())
+          .map(each ->
+              ((KafkaQuery.SetLogLevels) ((KafkaLogLevels) each).change()).levels().toString())
           .isEqualTo(Stream.ofNullable(set).toList());
       assertThat(cluster.resource(Service.class, "kafka", "node1").inputs().contains(path))
           .isEqualTo(set == null);
@@ -100,14 +99,14 @@ class LoggingTest {
       delimiter = '|',
       textBlock =
           """
-   kafka | directory: /var/log | belongs to the system
-   kafka | directory: /opt/kafka/current/logs | belongs to the system
-   kafka | directory: /var/lib/kafka/logs | overlaps /var/lib/kafka of kafka
-   kafka | directory: /var/log/zookeeper | overlaps /var/log/zookeeper of zookeeper
-   kafka | directory: logs | absolute path
-   kafka | levels: {log4j.logger.kafka: INFO} | is not a logger
-   zookeeper | keep: 21 | at most 20
-   """)
+          kafka | directory: /var/log | belongs to the system
+          kafka | directory: /opt/kafka/current/logs | belongs to the system
+          kafka | directory: /var/lib/kafka/logs | overlaps /var/lib/kafka of kafka
+          kafka | directory: /var/log/zookeeper | overlaps /var/log/zookeeper of zookeeper
+          kafka | directory: logs | absolute path
+          kafka | levels: {log4j.logger.kafka: INFO} | is not a logger
+          zookeeper | keep: 21 | at most 20
+          """)
   void valuesThatCannotWorkAreRefused(String service, String value, String message) {
     assertThat(
             cluster(3)

@@ -37,10 +37,9 @@ class ProgramChecksTest {
             "x86_64;libz.so.1;", "needs libz.so.1",
             "x86_64;libc.musl-x86_64.so.1;", "needs the C library musl",
             "x86_64;libstdc++.so.6;CXXABI_1.3.9", "needs libstdc++ with CXXABI_1.3.9")
-        .forEach(
-            (needs, text) ->
-                assertThat(problems("jdk", needs))
-                    .containsExactly("E node1 programs-fit: it.tgz " + text));
+        .forEach((needs, text) ->
+            assertThat(problems("jdk", needs))
+                .containsExactly("E node1 programs-fit: it.tgz " + text));
   }
 
   @Test

@@ -128,13 +128,12 @@ class PlannedResourcesTest {
         phase.resourcesByHost().getOrDefault(host, List.of()).forEach(r -> describe(out, r));
         phase
             .gates()
-            .forEach(
-                g ->
-                    out.append("gate ")
-                        .append(g.name())
-                        .append(g.host() == null ? "" : " on " + g.host())
-                        .append(g.writes() ? ", writes" : "")
-                        .append('\n'));
+            .forEach(g ->
+                out.append("gate ")
+                    .append(g.name())
+                    .append(g.host() == null ? "" : " on " + g.host())
+                    .append(g.writes() ? ", writes" : "")
+                    .append('\n'));
         phase.steps().forEach(step -> out.append("step ").append(step.name()).append('\n'));
       }
       component.endpoints(planContext).forEach(e -> out.append("endpoint ").append(e).append('\n'));

@@ -91,11 +91,9 @@ public final class ClusterReplicas implements AutoCloseable {
     Map<String, List<String>> names = new TreeMap<>();
     get(admin.describeLogDirs(List.of(broker)).allDescriptions())
         .get(broker)
-        .forEach(
-            (path, directory) ->
-                names.put(
-                    path,
-                    directory.replicaInfos().keySet().stream().map(String::valueOf).toList()));
+        .forEach((path, directory) ->
+            names.put(
+                path, directory.replicaInfos().keySet().stream().map(String::valueOf).toList()));
     return names;
   }
 
@@ -107,14 +105,12 @@ public final class ClusterReplicas implements AutoCloseable {
     List.of(0, 1, 2).forEach(id -> resources.add(broker(id)));
     List<String> settings = new ArrayList<>();
     get(admin.describeConfigs(resources).all())
-        .forEach(
-            (owner, config) ->
-                config.entries().stream()
-                    .filter(
-                        entry ->
-                            entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG
-                                || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                    .forEach(e -> settings.add(owner.name() + " " + e.name() + "=" + e.value())));
+        .forEach((owner, config) ->
+            config.entries().stream()
+                .filter(entry ->
+                    entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG
+                        || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .forEach(e -> settings.add(owner.name() + " " + e.name() + "=" + e.value())));
     return settings;
   }
 

@@ -45,18 +45,18 @@ public final class LoopDisks implements AutoCloseable {
     return Files.writeString(
             file,
             """
-        #!/bin/bash -eu
-        cd '%s'
-        lab() { '%s/vagrant/nspawn/lab' --name %s "$@"; }
-        on() { lab enter "$GROUNDWORK_HOST" bash -euc "$1"; }
-        reimage() {
-          lab reimage "$GROUNDWORK_HOST" "$@"
-          for disk in $GROUNDWORK_KEEP_DISKS; do on "mknod $disk b $(stat -c '%%Hr %%Lr' "$disk")"; done
-        }
-        hand_back() { on 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' >"$GROUNDWORK_HOST_KEY_FILE"; }
-        echo "$GROUNDWORK_HOST" | tee -a calls
-        %s
-        """
+            #!/bin/bash -eu
+            cd '%s'
+            lab() { '%s/vagrant/nspawn/lab' --name %s "$@"; }
+            on() { lab enter "$GROUNDWORK_HOST" bash -euc "$1"; }
+            reimage() {
+              lab reimage "$GROUNDWORK_HOST" "$@"
+              for disk in $GROUNDWORK_KEEP_DISKS; do on "mknod $disk b $(stat -c '%%Hr %%Lr' "$disk")"; done
+            }
+            hand_back() { on 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' >"$GROUNDWORK_HOST_KEY_FILE"; }
+            echo "$GROUNDWORK_HOST" | tee -a calls
+            %s
+            """
                 .formatted(folder, Lab.sources(), lab.directory().getFileName(), script))
         .toString();
   }

@@ -28,12 +28,11 @@ public final class MirrorOrders {
   /** Requires that each group gets exactly what it has not read in the source, as announced. */
   public static void assertReadOnce(
       NumberedTopics source, NumberedTopics target, CommandOutput failover) {
-    BEHIND.forEach(
-        (group, behind) -> {
-          assertThat(target.repeats(group, TOPIC, MESSAGES - behind, source.written(TOPIC)))
-              .as(group)
-              .isZero();
-          assertThat(MirrorSites.announced(failover, group)).as(group).isZero();
-        });
+    BEHIND.forEach((group, behind) -> {
+      assertThat(target.repeats(group, TOPIC, MESSAGES - behind, source.written(TOPIC)))
+          .as(group)
+          .isZero();
+      assertThat(MirrorSites.announced(failover, group)).as(group).isZero();
+    });
   }
 }

@@ -117,12 +117,11 @@ public final class NumberedRows {
       ARRIVAL
           .matcher(lab.asRoot(worker, "cat /srv/arrivals"))
           .results()
-          .forEach(
-              row ->
-                  arrivals.merge(
-                      Long.valueOf(row.group(2)),
-                      new Arrival(Long.parseLong(row.group(3)), Long.parseLong(row.group(1))),
-                      BinaryOperator.minBy(Comparator.comparingLong(Arrival::arrived))));
+          .forEach(row ->
+              arrivals.merge(
+                  Long.valueOf(row.group(2)),
+                  new Arrival(Long.parseLong(row.group(3)), Long.parseLong(row.group(1))),
+                  BinaryOperator.minBy(Comparator.comparingLong(Arrival::arrived))));
     }
     return arrivals;
   }

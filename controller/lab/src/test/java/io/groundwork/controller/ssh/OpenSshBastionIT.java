@@ -163,19 +163,19 @@ class OpenSshBastionIT extends OpenSshScenario {
 
   private String aliases(OpenSshServer bastion, OpenSshServer hosts, String proxy) {
     return """
-        Host k*
-          HostName 127.0.0.1
-          Port %d
-          %s
-        Host gate
-          HostName 127.0.0.1
-          Port %d
-          StrictHostKeyChecking no
-          UserKnownHostsFile /dev/null
-          BatchMode yes
-        Host *
-          IdentityFile %s
-        """
+    Host k*
+      HostName 127.0.0.1
+      Port %d
+      %s
+    Host gate
+      HostName 127.0.0.1
+      Port %d
+      StrictHostKeyChecking no
+      UserKnownHostsFile /dev/null
+      BatchMode yes
+    Host *
+      IdentityFile %s
+    """
         .formatted(hosts.port(), proxy, bastion.port(), key);
   }
 

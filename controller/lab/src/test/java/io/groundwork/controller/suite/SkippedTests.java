@@ -43,13 +43,12 @@ public final class SkippedTests {
                     TreeMap::new,
                     groupingBy(TestCase::type, TreeMap::new, counting())));
     StringBuilder text = new StringBuilder();
-    reasons.forEach(
-        (reason, classes) ->
-            text.append("Skipped: " + reason + "\n")
-                .append(
-                    classes.entrySet().stream()
-                        .map(each -> each.getKey() + " (" + each.getValue() + ")")
-                        .collect(joining(", ", "  ", "\n"))));
+    reasons.forEach((reason, classes) ->
+        text.append("Skipped: " + reason + "\n")
+            .append(
+                classes.entrySet().stream()
+                    .map(each -> each.getKey() + " (" + each.getValue() + ")")
+                    .collect(joining(", ", "  ", "\n"))));
     return text.toString();
   }
 
@@ -59,10 +58,9 @@ public final class SkippedTests {
     try (Stream<Path> modules = Files.walk(sources, MODULE_DEPTH)) {
       folders =
           modules
-              .flatMap(
-                  module ->
-                      Stream.of("target/surefire-reports", "target/failsafe-reports")
-                          .map(module::resolve))
+              .flatMap(module ->
+                  Stream.of("target/surefire-reports", "target/failsafe-reports")
+                      .map(module::resolve))
               .filter(Files::isDirectory)
               .toList();
     }

@@ -107,14 +107,13 @@ public record Backup(
   /** Returns what a restore from it must say of its gaps. */
   public List<Finding> warnings() {
     return gaps.stream()
-        .map(
-            gap ->
-                Finding.warning(
-                    null,
-                    BackupChecklist.BACKUP_INCOMPLETE,
-                    gap,
-                    "what it lacks cannot be restored from this file",
-                    "Take that from a complete backup."))
+        .map(gap ->
+            Finding.warning(
+                null,
+                BackupChecklist.BACKUP_INCOMPLETE,
+                gap,
+                "what it lacks cannot be restored from this file",
+                "Take that from a complete backup."))
         .toList();
   }
 

@@ -110,15 +110,14 @@ public record BackupFile(Path path, Secret passphrase, int iterations) {
     }
     earlier
         .identities()
-        .forEach(
-            (product, identity) -> {
-              if (!identity.equals(next.identities().get(product))) {
-                throw notReplaced(
-                    "it has a "
-                        + product
-                        + " cluster that was replaced since, or that the inventory lacks");
-              }
-            });
+        .forEach((product, identity) -> {
+          if (!identity.equals(next.identities().get(product))) {
+            throw notReplaced(
+                "it has a "
+                    + product
+                    + " cluster that was replaced since, or that the inventory lacks");
+          }
+        });
   }
 
   InvalidInputException notReplaced(String why) {

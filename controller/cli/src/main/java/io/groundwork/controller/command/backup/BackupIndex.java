@@ -73,23 +73,21 @@ record BackupIndex(
    */
   Map<Kind, Set<String>> vanishedIn(BackupIndex next) {
     Map<Kind, Set<String>> vanished = new EnumMap<>(Kind.class);
-    names.forEach(
-        (kind, own) -> {
-          Set<String> gone = new TreeSet<>(own);
-          gone.removeAll(next.names.getOrDefault(kind, Set.of()));
-          if (!gone.isEmpty() && (kind != Kind.GROUP || next.isComplete)) {
-            vanished.put(kind, gone);
-          }
-        });
+    names.forEach((kind, own) -> {
+      Set<String> gone = new TreeSet<>(own);
+      gone.removeAll(next.names.getOrDefault(kind, Set.of()));
+      if (!gone.isEmpty() && (kind != Kind.GROUP || next.isComplete)) {
+        vanished.put(kind, gone);
+      }
+    });
     // A client often creates a deleted topic again at once, with the brokers' defaults.
-    topicIds.forEach(
-        (name, id) -> {
-          if (!id.isEmpty() && !id.equals(next.topicIds.getOrDefault(name, id))) {
-            vanished
-                .computeIfAbsent(Kind.TOPIC, kind -> new TreeSet<>())
-                .add(name + " (deleted and created again)");
-          }
-        });
+    topicIds.forEach((name, id) -> {
+      if (!id.isEmpty() && !id.equals(next.topicIds.getOrDefault(name, id))) {
+        vanished
+            .computeIfAbsent(Kind.TOPIC, kind -> new TreeSet<>())
+            .add(name + " (deleted and created again)");
+      }
+    });
     return vanished;
   }
 }

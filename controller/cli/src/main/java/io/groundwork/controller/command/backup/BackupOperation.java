@@ -59,13 +59,12 @@ public record BackupOperation(BackupFile file, Path inventory, int keptDays) imp
     List<String> notHeld = new ArrayList<>();
     List<Finding> gaps = new ArrayList<>();
     SecurityComponent.passwordsKeyProblem(all)
-        .ifPresent(
-            why ->
-                gaps.add(
-                    gap(
-                        "the key of the users' passwords",
-                        why,
-                        "Copy it from an earlier backup (groundwork restore FILE --files DIR)")));
+        .ifPresent(why ->
+            gaps.add(
+                gap(
+                    "the key of the users' passwords",
+                    why,
+                    "Copy it from an earlier backup (groundwork restore FILE --files DIR)")));
     Backup.Kafka kafka =
         all.with(Broker.NAME).isEmpty() ? null : kafka(context, hosts, notHeld, gaps);
     notHeld.addAll(notHeldOfOthers(hosts));
@@ -183,24 +182,22 @@ public record BackupOperation(BackupFile file, Path inventory, int keptDays) imp
           "the volumes of pods, and so the topics and offsets of Kafka or Pulsar on Kubernetes");
       KubeNode.controlPlanes(all).stream()
           .filter(hosts::isUnreachable)
-          .forEach(
-              host ->
-                  lines.add(
-                      "the files of the control plane "
-                          + host.name()
-                          + ", which could not be reached"));
+          .forEach(host ->
+              lines.add(
+                  "the files of the control plane "
+                      + host.name()
+                      + ", which could not be reached"));
     }
     return lines;
   }
 
   private static EtcdExport etcd(RunContext context, PlanContext hosts) {
     return EtcdExport.take(context, hosts)
-        .orThrow(
-            why ->
-                context.refuse(
-                    null,
-                    REFUSED,
-                    "there is no snapshot of etcd: " + why,
-                    "Nothing was changed. 'groundwork status' shows the cause. Remove it, then run the command again."));
+        .orThrow(why ->
+            context.refuse(
+                null,
+                REFUSED,
+                "there is no snapshot of etcd: " + why,
+                "Nothing was changed. 'groundwork status' shows the cause. Remove it, then run the command again."));
   }
 }

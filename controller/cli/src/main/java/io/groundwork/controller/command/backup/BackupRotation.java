@@ -80,24 +80,23 @@ final class BackupRotation {
   private void reportVanished(BackupIndex earlier, BackupIndex next, @Nullable Path kept) {
     earlier
         .vanishedIn(next)
-        .forEach(
-            (kind, names) ->
-                events.accept(
-                    Finding.warning(
-                        null,
-                        BackupChecklist.VANISHED,
-                        Format.count(names.size(), kind.noun)
-                            + " vanished since the backup from "
-                            + earlier.created()
-                            + ": "
-                            + String.join(", ", names),
-                        "the new backup cannot bring that back, and earlier ones are deleted in time (--keep "
-                            + keptDays
-                            + ")",
-                        "If that was a mistake, run: groundwork restore "
-                            + (kept == null ? "EARLIER_FILE" : Format.shellWord(kept.toString()))
-                            + " "
-                            + kind.restoreOptions)));
+        .forEach((kind, names) ->
+            events.accept(
+                Finding.warning(
+                    null,
+                    BackupChecklist.VANISHED,
+                    Format.count(names.size(), kind.noun)
+                        + " vanished since the backup from "
+                        + earlier.created()
+                        + ": "
+                        + String.join(", ", names),
+                    "the new backup cannot bring that back, and earlier ones are deleted in time (--keep "
+                        + keptDays
+                        + ")",
+                    "If that was a mistake, run: groundwork restore "
+                        + (kept == null ? "EARLIER_FILE" : Format.shellWord(kept.toString()))
+                        + " "
+                        + kind.restoreOptions)));
   }
 
   private void deleteExpired(BackupSiblings siblings, Instant now) {

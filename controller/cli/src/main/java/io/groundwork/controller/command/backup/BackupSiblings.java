@@ -46,9 +46,8 @@ record BackupSiblings(Path file) {
   boolean includes(Path other) {
     return other.equals(file)
         || Stream.of(INCOMPLETE, REPLACED)
-            .anyMatch(
-                infix ->
-                    other.toString().startsWith(file.resolveSibling(stem() + infix).toString()));
+            .anyMatch(infix ->
+                other.toString().startsWith(file.resolveSibling(stem() + infix).toString()));
   }
 
   /** Returns the name under which the present file is set aside. */

@@ -70,13 +70,9 @@ public record EtcdExport(RunContext context, String host, String id, Backup.Etcd
           context
               .sessionPool()
               .ask(host, new EtcdQuery.ReadSnapshot(id, position, READ_MILLIS))
-              .orThrow(
-                  why ->
-                      context.refuse(
-                          host,
-                          "the snapshot of etcd cannot be read",
-                          why,
-                          "Run the command again."))
+              .orThrow(why ->
+                  context.refuse(
+                      host, "the snapshot of etcd cannot be read", why, "Run the command again."))
               .bytes();
       if (bytes.length == 0) {
         throw new IOException("the snapshot of etcd on " + host + " ends early");

@@ -51,18 +51,17 @@ public record KafkaReader(RunContext context, Brokers brokers, String refused) {
     for (List<String> page : TopicReader.batches(List.copyOf(catalog.topicIds().keySet()))) {
       ask(new TopicQuery.Describe(brokers.servers(), page, true, PAGE_MILLIS))
           .byName()
-          .forEach(
-              (name, state) ->
-                  topics.add(
-                      new Backup.Topic(
-                          name,
-                          catalog.topicIds().getOrDefault(name, ""),
-                          state.partitions().size(),
-                          state.partitions().stream()
-                              .mapToInt(each -> each.replicas().size())
-                              .max()
-                              .orElse(1),
-                          state.own())));
+          .forEach((name, state) ->
+              topics.add(
+                  new Backup.Topic(
+                      name,
+                      catalog.topicIds().getOrDefault(name, ""),
+                      state.partitions().size(),
+                      state.partitions().stream()
+                          .mapToInt(each -> each.replicas().size())
+                          .max()
+                          .orElse(1),
+                      state.own())));
     }
     return topics;
   }

@@ -89,8 +89,7 @@ record ManifestValidation(ArchiveSpec spec, Problems problems, List<String> plac
   private static boolean has(Node document, String key) {
     return document instanceof MappingNode map
         && map.getValue().stream()
-            .anyMatch(
-                each ->
-                    each.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key));
+            .anyMatch(each ->
+                each.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key));
   }
 }

@@ -99,10 +99,9 @@ public final class ClientCommand implements Callable<Integer> {
     generated.createIgnoring(SecretsInGit.EVERYTHING);
     client
         .files()
-        .forEach(
-            (name, text) ->
-                report.add(
-                    new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
+        .forEach((name, text) ->
+            report.add(
+                new Event.Note(null, "client", "wrote " + generated.write(name, text, true))));
     client.notes().forEach(note -> report.add(new Event.Note(null, "client", note)));
     if (usedIn == null) {
       String note =

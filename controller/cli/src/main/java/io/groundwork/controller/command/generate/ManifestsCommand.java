@@ -67,11 +67,10 @@ public final class ManifestsCommand implements Callable<Integer> {
             .map(ManifestFile::name)
             .toList();
     generated.createIgnoring(secrets);
-    components.forEach(
-        (manifest, component) -> {
-          Path file = generated.write(manifest.name(), manifest.text(), manifest.isSecret());
-          report.add(new Event.Note(null, component, "wrote " + file));
-        });
+    components.forEach((manifest, component) -> {
+      Path file = generated.write(manifest.name(), manifest.text(), manifest.isSecret());
+      report.add(new Event.Note(null, component, "wrote " + file));
+    });
     generated.warnOfGit(secrets.stream(), report);
   }
 }

@@ -57,10 +57,8 @@ public final class MetricsCommand implements Callable<Integer> {
     }
     files
         .texts()
-        .forEach(
-            (name, text) ->
-                report.add(
-                    new Event.Note(
-                        null, "metrics", "wrote " + generated.write(name, text, false))));
+        .forEach((name, text) ->
+            report.add(
+                new Event.Note(null, "metrics", "wrote " + generated.write(name, text, false))));
   }
 }

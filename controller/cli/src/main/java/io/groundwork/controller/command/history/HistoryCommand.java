@@ -186,12 +186,11 @@ public final class HistoryCommand implements Callable<Integer> {
             host,
             context
                 .executor()
-                .start(
-                    () ->
-                        context
-                            .executor()
-                            .runWithHostLimit(
-                                () -> context.sessionPool().session(host).readHistory())));
+                .start(() ->
+                    context
+                        .executor()
+                        .runWithHostLimit(
+                            () -> context.sessionPool().session(host).readHistory())));
       }
       memories.forEach((host, memory) -> report(context, host, HostExecutor.join(memory)));
     }

@@ -71,17 +71,16 @@ public final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return new CommandExecution(options, CommandKind.REPORT)
-        .runLocally(
-            report -> {
-              try {
-                report.add(compared.isEmpty() ? one() : two());
-              } catch (IOException e) {
-                throw new InvalidInputException(
-                    "run log",
-                    "cannot be read: " + e,
-                    "Choose another run. 'groundwork history' lists them.");
-              }
-            });
+        .runLocally(report -> {
+          try {
+            report.add(compared.isEmpty() ? one() : two());
+          } catch (IOException e) {
+            throw new InvalidInputException(
+                "run log",
+                "cannot be read: " + e,
+                "Choose another run. 'groundwork history' lists them.");
+          }
+        });
   }
 
   private Event one() throws IOException {

@@ -96,10 +96,9 @@ record FittedSettings(InspectedHost host, List<String> roles) {
         "  - path: " + directory("nfs", DataVolumes.directory(host.defaultVolume().path(), "nfs")));
     lines.add("    owner: \"65534\"   # all_squash makes every user of a client this one");
     lines.add("    clients:   # the firewall admits these; add addresses or networks");
-    clients.forEach(
-        client ->
-            lines.add(
-                "      " + YamlText.quoted(client) + ": [rw, sync, no_subtree_check, all_squash]"));
+    clients.forEach(client ->
+        lines.add(
+            "      " + YamlText.quoted(client) + ": [rw, sync, no_subtree_check, all_squash]"));
     return new FittedSetting("nfs", lines, whyThere("nfs"));
   }
 
@@ -138,21 +137,18 @@ record FittedSettings(InspectedHost host, List<String> roles) {
   /** The margin of a tenth leaves out further mounts of the same file system. */
   private Stream<MountedVolume> largerThan(MountedVolume other) {
     return host.volumes().stream()
-        .filter(
-            each ->
-                DataVolumes.isForData(each.path())
-                    && each.free() > other.free() + other.free() / 10);
+        .filter(each ->
+            DataVolumes.isForData(each.path()) && each.free() > other.free() + other.free() / 10);
   }
 
   /** Returns comments about the space that is not taken. */
   List<String> offers() {
     List<String> lines = new ArrayList<>();
     largerThan(largest())
-        .forEach(
-            each ->
-                lines.add(
-                    "# %s has %s free, but %s."
-                        .formatted(each.path(), Format.size(each.free()), obstacle(each.state()))));
+        .forEach(each ->
+            lines.add(
+                "# %s has %s free, but %s."
+                    .formatted(each.path(), Format.size(each.free()), obstacle(each.state()))));
     for (UnusedDisk group : host.freeVolumeGroups()) {
       lines.add(
           "# The volume group %s has %s unused. lvextend -r adds that to a file system."

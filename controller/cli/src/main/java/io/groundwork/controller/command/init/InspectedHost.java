@@ -49,10 +49,8 @@ record InspectedHost(NamedHost named, ShellReport report) {
 
   List<MountedVolume> volumes() {
     return lines("mount (USABLE|READ_ONLY|TEMPORARY|CLOSED) (\\d{1,18}) (/.*)")
-        .map(
-            line ->
-                new MountedVolume(
-                    line.group(3), number(line, 2), VolumeState.valueOf(line.group(1))))
+        .map(line ->
+            new MountedVolume(line.group(3), number(line, 2), VolumeState.valueOf(line.group(1))))
         .toList();
   }
 

@@ -98,26 +98,26 @@ public final class InspectedInventory {
     boolean hasWorkers =
         given.isEmpty() ? hosts.size() > 1 : given.stream().anyMatch(starter::isWorker);
     StringBuilder blocks = new StringBuilder();
-    fitted.forEach(
-        (machine, all) -> {
-          int index = hosts.indexOf(machine.host());
-          List<FittedSetting> own =
-              all.stream().filter(each -> common.stream().noneMatch(each::isSameAs)).toList();
-          List<String> address = addressLines(machine.host().named(), addresses.get(index), named);
-          blocks.append(block(machine, address, rolesAt(index, hosts), own, hasWorkers));
-        });
+    fitted.forEach((machine, all) -> {
+      int index = hosts.indexOf(machine.host());
+      List<FittedSetting> own =
+          all.stream().filter(each -> common.stream().noneMatch(each::isSameAs)).toList();
+      List<String> address = addressLines(machine.host().named(), addresses.get(index), named);
+      blocks.append(block(machine, address, rolesAt(index, hosts), own, hasWorkers));
+    });
     return """
-        # The inventory. %s describes all settings.
-        cluster: %s   # after the first machine; rename it before the first install
+    # The inventory. %s describes all settings.
+    cluster: %s   # after the first machine; rename it before the first install
 
-        ssh:
-          %s
-        %s
-        components:
-        %s
-        # Never change the ids later.
-        hosts:
-        %s"""
+    ssh:
+      %s
+    %s
+    components:
+    %s
+    # Never change the ids later.
+    hosts:
+    %s\
+    """
         .formatted(
             StarterInventory.documentation(),
             clusterName(hosts.get(0).named()),
@@ -198,24 +198,20 @@ public final class InspectedInventory {
   /** Returns the settings that all machines with their component share. */
   private static List<FittedSetting> common(Collection<List<FittedSetting>> machines) {
     return machines.iterator().next().stream()
-        .filter(
-            setting ->
-                machines.stream()
-                    .filter(
-                        all ->
-                            all.stream()
-                                .anyMatch(each -> each.component().equals(setting.component())))
-                    .allMatch(all -> all.stream().anyMatch(setting::isSameAs)))
+        .filter(setting ->
+            machines.stream()
+                .filter(all ->
+                    all.stream().anyMatch(each -> each.component().equals(setting.component())))
+                .allMatch(all -> all.stream().anyMatch(setting::isSameAs)))
         .toList();
   }
 
   private static Map<String, List<String>> byComponent(List<FittedSetting> settings) {
     Map<String, List<String>> lines = new LinkedHashMap<>();
-    settings.forEach(
-        each ->
-            lines
-                .computeIfAbsent(each.component(), name -> new ArrayList<>())
-                .addAll(each.commented()));
+    settings.forEach(each ->
+        lines
+            .computeIfAbsent(each.component(), name -> new ArrayList<>())
+            .addAll(each.commented()));
     return lines;
   }
 
@@ -258,14 +254,13 @@ public final class InspectedInventory {
     Map<String, List<String>> settings = byComponent(own);
     assigned
         .ids()
-        .forEach(
-            (role, line) -> {
-              if (settings.containsKey(role)) {
-                settings.get(role).add(0, line);
-              } else {
-                lines.add(role + ": {" + line + "}");
-              }
-            });
+        .forEach((role, line) -> {
+          if (settings.containsKey(role)) {
+            settings.get(role).add(0, line);
+          } else {
+            lines.add(role + ": {" + line + "}");
+          }
+        });
     settings.forEach(
         (component, all) -> lines.addAll(StarterInventory.nested(component + ":", all)));
     lines.addAll(machine.offers());

@@ -239,18 +239,16 @@ public final class StarterAnsible {
   public NamedHosts named(@Nullable Path key, @Nullable Path knownHosts) {
     List<HostArgument> arguments = new ArrayList<>();
     Map<String, List<String>> own = new LinkedHashMap<>();
-    machines.forEach(
-        (name, machine) -> {
-          if (!machine.login().matches("[\\w.:-]+")
-              || machine.login().matches("[\\d.]+-[\\d.-]*")) {
-            throw new InvalidInputException(
-                file.toString(),
-                "the address of " + name + " is neither an IP address nor a host name",
-                "Correct its ansible_host.");
-          }
-          arguments.add(new HostArgument(name, List.of(), machine.login()));
-          own.put(name, login(machine, key == null));
-        });
+    machines.forEach((name, machine) -> {
+      if (!machine.login().matches("[\\w.:-]+") || machine.login().matches("[\\d.]+-[\\d.-]*")) {
+        throw new InvalidInputException(
+            file.toString(),
+            "the address of " + name + " is neither an IP address nor a host name",
+            "Correct its ansible_host.");
+      }
+      arguments.add(new HostArgument(name, List.of(), machine.login()));
+      own.put(name, login(machine, key == null));
+    });
     NamedHosts usual = NamedHosts.of(new HostArguments(null, arguments), key, knownHosts);
     List<String> shared = new ArrayList<>(own.values().iterator().next());
     own.values().forEach(shared::retainAll);
@@ -329,21 +327,19 @@ public final class StarterAnsible {
     List<String> notes = new ArrayList<>();
     Set<String> hosts = new LinkedHashSet<>(ansible.hosts());
     Set<String> variables = new TreeSet<>();
-    machines.forEach(
-        (name, machine) -> {
-          machine.names().forEach(hosts::remove);
-          machine
-              .variables()
-              .forEach(
-                  (variable, value) -> {
-                    if (value.isEmpty() || !usedVariables.contains(variable)) {
-                      variables.add(variable);
-                    }
-                  });
-          if (machine.names().size() > 1) {
-            notes.add(list(machine.names()) + " are one machine: " + name + ".");
-          }
-        });
+    machines.forEach((name, machine) -> {
+      machine.names().forEach(hosts::remove);
+      machine
+          .variables()
+          .forEach((variable, value) -> {
+            if (value.isEmpty() || !usedVariables.contains(variable)) {
+              variables.add(variable);
+            }
+          });
+      if (machine.names().size() > 1) {
+        notes.add(list(machine.names()) + " are one machine: " + name + ".");
+      }
+    });
     leftOut("hosts without a role", hosts, notes);
     leftOut("variables", variables, notes);
     leftOut("files", ansible.unreadFiles(), notes);
@@ -424,9 +420,8 @@ public final class StarterAnsible {
   /** Returns the private key of the first machine, as a path that needs no shell. */
   public Optional<String> firstKey() {
     return connection(machines.values().iterator().next().variables(), "private_key_file")
-        .map(
-            path ->
-                path.startsWith("~/") ? System.getProperty("user.home") + path.substring(1) : path);
+        .map(path ->
+            path.startsWith("~/") ? System.getProperty("user.home") + path.substring(1) : path);
   }
 
   /** Returns the arguments of adopt for the members of Kafka's cluster; none if there is none. */
@@ -446,10 +441,9 @@ public final class StarterAnsible {
 
   private List<Machine> kafkaMembers() {
     return machines.values().stream()
-        .filter(
-            each ->
-                each.roles().contains("kafka")
-                    || !Collections.disjoint(each.roles(), StarterInventory.QUORUMS))
+        .filter(each ->
+            each.roles().contains("kafka")
+                || !Collections.disjoint(each.roles(), StarterInventory.QUORUMS))
         .toList();
   }
 }

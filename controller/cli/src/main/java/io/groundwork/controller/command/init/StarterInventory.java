@@ -104,15 +104,16 @@ public final class StarterInventory {
     Map<String, List<String>> settings = new LinkedHashMap<>(further);
     settings.putAll(withJdk(folder.jdks().newest(oldestJava())));
     return """
-        # The inventory. %s describes all settings.
-        cluster: lab
+    # The inventory. %s describes all settings.
+    cluster: lab
 
-        ssh:
-          %s
-        %s
-        components:
-        %s
-        %s"""
+    ssh:
+      %s
+    %s
+    components:
+    %s
+    %s\
+    """
         .formatted(
             documentation(),
             String.join("\n  ", ssh),

@@ -135,25 +135,20 @@ public final class StarterJdks {
 
   private Stream<Path> forLinux(int oldestJava) {
     return newestFirst.stream()
-        .filter(
-            file ->
-                version(file).number(0) >= oldestJava && !OTHER_SYSTEM.matcher(name(file)).find());
+        .filter(file ->
+            version(file).number(0) >= oldestJava && !OTHER_SYSTEM.matcher(name(file)).find());
   }
 
   /** Returns the tarballs whose names have this processor, or none. */
   private Stream<Path> named(String arch, int oldestJava) {
     return forLinux(oldestJava)
-        .filter(
-            file ->
-                PROCESSOR
-                    .matcher(name(file))
-                    .results()
-                    .map(
-                        word ->
-                            word.group()
-                                .replaceAll("x64|amd64", "x86_64")
-                                .replace("arm64", "aarch64"))
-                    .allMatch(arch::equals));
+        .filter(file ->
+            PROCESSOR
+                .matcher(name(file))
+                .results()
+                .map(word ->
+                    word.group().replaceAll("x64|amd64", "x86_64").replace("arm64", "aarch64"))
+                .allMatch(arch::equals));
   }
 
   private static boolean isJava17(Path file) {

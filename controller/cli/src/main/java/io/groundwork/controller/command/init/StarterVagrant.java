@@ -78,17 +78,18 @@ public final class StarterVagrant {
                 ? jdks.newest(starter.oldestJava())
                 : jdks.newest(processor.get().arch(), starter.oldestJava())));
     return """
-        # The inventory. %s describes all settings.
-        cluster: vagrant
+    # The inventory. %s describes all settings.
+    cluster: vagrant
 
-        ssh:
-          vagrant: %s   # the folder of the Vagrantfile; users, ports and keys come from Vagrant
+    ssh:
+      vagrant: %s   # the folder of the Vagrantfile; users, ports and keys come from Vagrant
 
-        components:
-        %s
-        # Never change the ids later.
-        hosts:
-        %s"""
+    components:
+    %s
+    # Never change the ids later.
+    hosts:
+    %s\
+    """
         .formatted(
             StarterInventory.documentation(),
             YamlText.quotedIfNeeded(folder.replace("${", "$${")),

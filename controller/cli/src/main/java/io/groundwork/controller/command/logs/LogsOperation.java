@@ -104,10 +104,9 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
     return context
         .runInputs()
         .inventory()
-        .filter(
-            host ->
-                context.changeableHosts().contains(host.name())
-                    && context.selectedComponents().stream().anyMatch(host::has));
+        .filter(host ->
+            context.changeableHosts().contains(host.name())
+                && context.selectedComponents().stream().anyMatch(host::has));
   }
 
   private static InvalidInputException noService() {

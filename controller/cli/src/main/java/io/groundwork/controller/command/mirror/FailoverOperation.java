@@ -128,11 +128,10 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
     String servers =
         inventory.with(Broker.NAME).stream()
             .filter(host -> SecuritySettings.wanted(inventory).isPreferred())
-            .map(
-                host ->
-                    IpAddresses.endpoint(
-                        host.address(),
-                        host.settings(SecuritySettings.NAME, SecuritySettings.class).scramPort()))
+            .map(host ->
+                IpAddresses.endpoint(
+                    host.address(),
+                    host.settings(SecuritySettings.NAME, SecuritySettings.class).scramPort()))
             .collect(Collectors.joining(","));
     return servers.isEmpty()
         ? Optional.empty()

@@ -66,15 +66,14 @@ final class FailoverSequence {
     GroupCosts costs = new GroupCosts(mirror.translate(earlier == null, nodeQueries));
     costs
         .groups()
-        .forEach(
-            group ->
-                run.note(
-                    "group "
-                        + group
-                        + " "
-                        + costs.describe(group)
-                        + "; if the source were lost, it "
-                        + withoutSource.describe(group)));
+        .forEach(group ->
+            run.note(
+                "group "
+                    + group
+                    + " "
+                    + costs.describe(group)
+                    + "; if the source were lost, it "
+                    + withoutSource.describe(group)));
     requireComplete(costs);
   }
 

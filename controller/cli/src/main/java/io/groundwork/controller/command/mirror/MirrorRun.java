@@ -56,11 +56,10 @@ record MirrorRun(RunContext context, PlanContext hosts, String name) {
     }
     return Workers.of(hosts)
         .filter(workers -> !workers.running().isEmpty())
-        .orElseThrow(
-            () ->
-                refuse(
-                    "no worker runs, or no broker can be reached",
-                    "Run 'groundwork start' or 'groundwork install', then run the command again."));
+        .orElseThrow(() ->
+            refuse(
+                "no worker runs, or no broker can be reached",
+                "Run 'groundwork start' or 'groundwork install', then run the command again."));
   }
 
   /** Applies phases without resources. More may follow. */

@@ -153,9 +153,8 @@ interface MachineGate extends Gate {
           }
         }
       }
-      missing.forEach(
-          (path, mount) ->
-              problems.add(path + " is no longer on the file system mounted on " + mount));
+      missing.forEach((path, mount) ->
+          problems.add(path + " is no longer on the file system mounted on " + mount));
       return problems.isEmpty()
           ? new Verdict.Pass("as before, and writable: " + String.join(", ", mounts.keySet()))
           : new Verdict.NotYet(

@@ -93,12 +93,11 @@ public record Maintenance(RunContext context, ClusterServices services, Set<Stri
             .collect(
                 Collectors.groupingBy(Phase::component, LinkedHashMap::new, Collectors.toList()));
     phases.keySet().retainAll(affectedComponents());
-    phases.forEach(
-        (component, all) -> {
-          services.start(component, hosts);
-          runner().end(hosts.stream().flatMap(h -> hooks().drains(h, component).stream()));
-          all.forEach(this::verify);
-        });
+    phases.forEach((component, all) -> {
+      services.start(component, hosts);
+      runner().end(hosts.stream().flatMap(h -> hooks().drains(h, component).stream()));
+      all.forEach(this::verify);
+    });
   }
 
   /**
@@ -135,11 +134,10 @@ public record Maintenance(RunContext context, ClusterServices services, Set<Stri
             .collect(Collectors.toSet());
     boolean isDrained = hosts.stream().anyMatch(hooks()::isDrained);
     return context.components().stream()
-        .filter(
-            component ->
-                own.contains(component)
-                    || clusters.contains(ClusteredComponent.clusterOf(component, inventory))
-                    || (isDrained && component instanceof KubernetesWorkload))
+        .filter(component ->
+            own.contains(component)
+                || clusters.contains(ClusteredComponent.clusterOf(component, inventory))
+                || (isDrained && component instanceof KubernetesWorkload))
         .map(component -> component.schema().name())
         .collect(Collectors.toSet());
   }

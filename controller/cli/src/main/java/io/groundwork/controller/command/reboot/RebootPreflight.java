@@ -246,16 +246,15 @@ public record RebootPreflight(RunContext context, ClusterServices services) {
     if (ClusterServices.members(phase, rebooting).isEmpty()) {
       return;
     }
-    stopped.forEach(
-        (host, components) -> {
-          if (components.contains(phase.component()) && !rebooting.contains(host)) {
-            new HostCheck(findings, host, MaintenanceChecklist.MEMBER_STOPPED)
-                .error(
-                    phase.component() + " does not run, and the round leaves this machine out",
-                    "the cluster could not be verified when another machine is back",
-                    "Start it first: groundwork start --limit " + host);
-          }
-        });
+    stopped.forEach((host, components) -> {
+      if (components.contains(phase.component()) && !rebooting.contains(host)) {
+        new HostCheck(findings, host, MaintenanceChecklist.MEMBER_STOPPED)
+            .error(
+                phase.component() + " does not run, and the round leaves this machine out",
+                "the cluster could not be verified when another machine is back",
+                "Start it first: groundwork start --limit " + host);
+      }
+    });
   }
 
   /** Returns the boot id of this machine; empty on a system that has none. */

@@ -75,11 +75,10 @@ public record AbsentDisks(RunContext context, PlanContext hosts, Host host) {
   private static boolean lacksData(HostData data, String path) {
     RecordedDirectory recorded = data.entry(path).orElse(null);
     return data.state(path)
-        .filter(
-            now ->
-                recorded == null
-                    ? now.content() != Content.FILLED
-                    : !recorded.fileSystem().isSame(now.fileSystem()))
+        .filter(now ->
+            recorded == null
+                ? now.content() != Content.FILLED
+                : !recorded.fileSystem().isSame(now.fileSystem()))
         .isPresent();
   }
 

@@ -66,13 +66,12 @@ final class CloneCleanup {
     Stream<FactRequest<?>> directories =
         clone.original().ids().keySet().stream()
             .flatMap(component -> clone.directories(component).stream())
-            .flatMap(
-                path ->
-                    Stream.of(
-                        new PathState(path),
-                        new FactRequest.DataState(path),
-                        new PathState(path + MetaProperties.FILE),
-                        new PathState(path + MY_ID)));
+            .flatMap(path ->
+                Stream.of(
+                    new PathState(path),
+                    new FactRequest.DataState(path),
+                    new PathState(path + MetaProperties.FILE),
+                    new PathState(path + MY_ID)));
     this.disks =
         context.gather(
             clone.host(),
@@ -152,15 +151,13 @@ final class CloneCleanup {
         all.stream().flatMap(path -> id(path).stream()).anyMatch(id -> !id.equals(copied));
     return all.stream()
         .filter(path -> state(path).content() == DirectoryState.Content.FILLED)
-        .filter(
-            path ->
-                id(path)
-                    .map(id -> id.equals(copied))
-                    .orElse(!hasOwnDisk || state(path).fileSystem().mountPoint().equals("/")))
-        .map(
-            path ->
-                new CopiedDataSetAside(
-                    component + ".service", path, path + ".copy-of-" + clone.original().name()))
+        .filter(path ->
+            id(path)
+                .map(id -> id.equals(copied))
+                .orElse(!hasOwnDisk || state(path).fileSystem().mountPoint().equals("/")))
+        .map(path ->
+            new CopiedDataSetAside(
+                component + ".service", path, path + ".copy-of-" + clone.original().name()))
         .toList();
   }
 

@@ -147,17 +147,16 @@ record FileRepair(
         context.sessionPool().ask(host.name(), new NodeQuery.Names(directories, LIST_MILLIS));
     String places =
         directories.stream()
-            .map(
-                directory -> {
-                  String within = directory + "/" + files.prefix() + "*";
-                  String beside = files.folder(directory);
-                  return listings.mapOrElse(
-                      all ->
-                          all.names(directory).stream().anyMatch(n -> n.startsWith(files.prefix()))
-                              ? within
-                              : beside,
-                      beside + " or " + within);
-                })
+            .map(directory -> {
+              String within = directory + "/" + files.prefix() + "*";
+              String beside = files.folder(directory);
+              return listings.mapOrElse(
+                  all ->
+                      all.names(directory).stream().anyMatch(n -> n.startsWith(files.prefix()))
+                          ? within
+                          : beside,
+                  beside + " or " + within);
+            })
             .collect(Collectors.joining(", "));
     context.note(
         host.name(),

@@ -59,11 +59,10 @@ record HostDamage(List<DamagedMember> members) {
       return facts;
     }
     Map<FactRequest<?>, FactAnswer> answers = new HashMap<>(facts.answers());
-    members.forEach(
-        member ->
-            member
-                .parts()
-                .forEach(part -> answers.put(new PathState(part.path()), new FactAnswer.Absent())));
+    members.forEach(member ->
+        member
+            .parts()
+            .forEach(part -> answers.put(new PathState(part.path()), new FactAnswer.Absent())));
     return facts.with(facts.listeners(), answers, facts.former());
   }
 

@@ -44,11 +44,10 @@ record LostDirectories(List<GoneDirectory> all) {
       }
       data.state(path)
           .filter(now -> now.content() != Content.FILLED)
-          .ifPresent(
-              now -> {
-                String seen = path + (now.content() == Content.EMPTY ? " is empty" : " is gone");
-                all.add(new GoneDirectory(host.name(), each, null, now, seen));
-              });
+          .ifPresent(now -> {
+            String seen = path + (now.content() == Content.EMPTY ? " is empty" : " is gone");
+            all.add(new GoneDirectory(host.name(), each, null, now, seen));
+          });
     }
     return new LostDirectories(all);
   }

@@ -199,9 +199,8 @@ final class RebuildHost {
     former.deregister(gateRunner);
     requireLossesAccepted(away, planContext);
     context.throwIfCancelled();
-    away.forEach(
-        each ->
-            gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
+    away.forEach(each ->
+        gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
     confirmed.forgetData(lost.all());
     keys.record();
     if (context.scope().copyRate().isEmpty()) {
@@ -371,9 +370,8 @@ final class RebuildHost {
     public List<Finding> ownFindings() {
       boolean isBroker =
           plan.phaseList().phases().stream()
-              .anyMatch(
-                  each ->
-                      each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
+              .anyMatch(each ->
+                  each.component().equals(Broker.NAME) && !each.resourcesByHost().isEmpty());
       return isBroker ? PendingUsers.refuseUnlisted(plan.planContext()) : List.of();
     }
 

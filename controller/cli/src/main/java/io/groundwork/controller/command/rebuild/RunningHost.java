@@ -43,12 +43,8 @@ record RunningHost(RunContext context, String name, ClusterPlan plan, GateRunner
     List<Gate> own = closed(isOwn);
     own.stream()
         .flatMap(gate -> gate.suspects().stream())
-        .filter(
-            suspect ->
-                !plan.planContext()
-                    .facts()
-                    .getOrDefault(name, Facts.NONE)
-                    .isListening(suspect.unit()))
+        .filter(suspect ->
+            !plan.planContext().facts().getOrDefault(name, Facts.NONE).isListening(suspect.unit()))
         .findFirst()
         .ifPresent(suspect -> context.refuse(failing(suspect.unit())));
     if (!own.isEmpty() || !closed(isOwn.negate()).isEmpty()) {

@@ -128,14 +128,11 @@ record ClusterLosses(
         .filter(host -> !new InstalledMachine(hosts.facts(host)).hasStarted(Broker.UNIT))
         .forEach(host -> all.add(host.name()));
     lostMembers()
-        .filter(
-            member ->
-                !new InstalledMachine(hosts.facts(member.host())).hasStarted(member.unit())
-                    || member.directories().stream()
-                        .anyMatch(
-                            path ->
-                                DataDisks.isNotMountedYet(
-                                    member.host(), hosts.facts(member.host()), path)))
+        .filter(member ->
+            !new InstalledMachine(hosts.facts(member.host())).hasStarted(member.unit())
+                || member.directories().stream()
+                    .anyMatch(path ->
+                        DataDisks.isNotMountedYet(member.host(), hosts.facts(member.host()), path)))
         .forEach(member -> all.add(member.name()));
     if (!lost.isEmpty()) {
       new ControllerOnly(hosts).needed().forEach(host -> all.add(host.name()));

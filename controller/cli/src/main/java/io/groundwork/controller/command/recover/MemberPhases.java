@@ -112,15 +112,13 @@ record MemberPhases(
             (host, each) ->
                 toRebuild.contains(host) || each instanceof Service || each instanceof KafkaVoter);
     Map<String, List<Resource>> work = new LinkedHashMap<>(kept.resourcesByHost());
-    work.replaceAll(
-        (host, all) ->
-            all.stream()
-                .map(
-                    each ->
-                        each instanceof Service service && !toRebuild.contains(host)
-                            ? running(service.unit())
-                            : each)
-                .toList());
+    work.replaceAll((host, all) ->
+        all.stream()
+            .map(each ->
+                each instanceof Service service && !toRebuild.contains(host)
+                    ? running(service.unit())
+                    : each)
+            .toList());
     return phase.with(work);
   }
 

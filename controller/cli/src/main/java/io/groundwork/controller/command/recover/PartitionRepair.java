@@ -44,10 +44,9 @@ record PartitionRepair(RunContext context, RecoverOptions options, LostPartition
       RunContext context, PlanContext reached, RecoverOptions options) {
     Set<ClusterMember> stopped =
         reached.hostsWith(Broker.NAME).stream()
-            .filter(
-                host ->
-                    !reached.facts(host).isListening(Broker.UNIT)
-                        || new ControllerOnly(reached).isSet(host))
+            .filter(host ->
+                !reached.facts(host).isListening(Broker.UNIT)
+                    || new ControllerOnly(reached).isSet(host))
             .map(host -> new ClusterMember(host.name(), Broker.NAME))
             .collect(Collectors.toSet());
     if (stopped.size() == reached.hostsWith(Broker.NAME).size()) {

@@ -143,10 +143,9 @@ record QuorumRepair(RunContext context, RecoverOptions options, RecoveryMarks ma
     MissingData missing = new MissingData(context, hosts);
     List<GoneDirectory> gone =
         phases.members().stream()
-            .flatMap(
-                member ->
-                    missing.on(member.host()).stream()
-                        .filter(each -> each.declared().component().equals(member.component())))
+            .flatMap(member ->
+                missing.on(member.host()).stream()
+                    .filter(each -> each.declared().component().equals(member.component())))
             .toList();
     if (gone.isEmpty()) {
       return hosts;

@@ -113,13 +113,11 @@ record HostSurvey(
         new ArrayList<>(layout.directories().stream().map(DataLocation::path).toList());
     needed.addAll(DataDisks.mountPoints(host));
     return layout.fileSystems().stream()
-        .filter(
-            each ->
-                needed.stream()
-                    .anyMatch(
-                        path ->
-                            PathFileSystem.isWithin(path, each.path())
-                                || PathFileSystem.isWithin(each.path(), path)))
+        .filter(each ->
+            needed.stream()
+                .anyMatch(path ->
+                    PathFileSystem.isWithin(path, each.path())
+                        || PathFileSystem.isWithin(each.path(), path)))
         .toList();
   }
 
@@ -205,9 +203,8 @@ record HostSurvey(
   private static String options(KeptFileSystem fileSystem) {
     return Stream.of((fileSystem.options() + ",nofail").split(",", -1))
         .filter(each -> !each.equals("noauto"))
-        .filter(
-            each ->
-                !(fileSystem.type().equals("xfs") && REMOVED_XFS_OPTION.matcher(each).matches()))
+        .filter(each ->
+            !(fileSystem.type().equals("xfs") && REMOVED_XFS_OPTION.matcher(each).matches()))
         .distinct()
         .collect(Collectors.joining(","));
   }

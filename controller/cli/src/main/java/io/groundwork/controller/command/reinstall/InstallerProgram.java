@@ -38,12 +38,11 @@ record InstallerProgram(Path file) implements Installer {
         .filter(each -> each.isFile() && each.canExecute())
         .findFirst()
         .map(each -> new InstallerProgram(each.toPath().toAbsolutePath()))
-        .orElseThrow(
-            () ->
-                new InvalidInputException(
-                    "--with " + name,
-                    "not an executable file",
-                    "Give its path without arguments, such as ./at-console, and run chmod +x on it."));
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "--with " + name,
+                "not an executable file",
+                "Give its path without arguments, such as ./at-console, and run chmod +x on it."));
   }
 
   @Override

@@ -46,10 +46,8 @@ final class Kickstart {
         survey.hasStableSystemDisk() ? CONFINED.formatted(String.join(",", disks)) : REFUSED);
     text.append(HOST_KEYS).append("%packages\n");
     Stream.of("lvm2", "mdadm")
-        .filter(
-            name ->
-                survey.layout().fileSystems().stream()
-                    .anyMatch(each -> each.packages().contains(name)))
+        .filter(name ->
+            survey.layout().fileSystems().stream().anyMatch(each -> each.packages().contains(name)))
         .forEach(name -> text.append(name).append('\n'));
     return text.append("%end\n").toString();
   }

@@ -33,15 +33,14 @@ public record NewHostKeys(HostKeys keys, Map<String, String> given, Path folder)
 
   /** Refuses a --host-key that cannot be meant. */
   void validate(Inventory inventory) {
-    given.forEach(
-        (host, fingerprint) -> {
-          if (!inventory.hosts().containsKey(host) || !FINGERPRINT.matcher(fingerprint).matches()) {
-            throw new InvalidInputException(
-                "--host-key " + host + "=" + fingerprint,
-                "expected a host of the inventory, then =SHA256: and 43 characters",
-                "Read the fingerprint on the machine's console: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
-          }
-        });
+    given.forEach((host, fingerprint) -> {
+      if (!inventory.hosts().containsKey(host) || !FINGERPRINT.matcher(fingerprint).matches()) {
+        throw new InvalidInputException(
+            "--host-key " + host + "=" + fingerprint,
+            "expected a host of the inventory, then =SHA256: and 43 characters",
+            "Read the fingerprint on the machine's console: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
+      }
+    });
   }
 
   /** Creates the folder, before a host stops for nothing. */
@@ -114,21 +113,20 @@ public record NewHostKeys(HostKeys keys, Map<String, String> given, Path folder)
         compared.presented().stream()
             .filter(each -> mayReplace && each.fingerprint().equals(named))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new HostKeyException(
+            .orElseThrow(() ->
+                new HostKeyException(
+                    host.name(),
+                    new SessionException(
                         host.name(),
-                        new SessionException(
-                            host.name(),
-                            "host key not confirmed",
-                            compared.place()
-                                + " presented "
-                                + compared.presented()
-                                + ", and "
-                                + (named == null
-                                    ? "no fingerprint was handed back"
-                                    : "the fingerprint that was handed back is " + named),
-                            advice(host))));
+                        "host key not confirmed",
+                        compared.place()
+                            + " presented "
+                            + compared.presented()
+                            + ", and "
+                            + (named == null
+                                ? "no fingerprint was handed back"
+                                : "the fingerprint that was handed back is " + named),
+                        advice(host))));
     String saved =
         keys.accept(host, key)
             .map(old -> "; the previous known_hosts file was saved as " + old)

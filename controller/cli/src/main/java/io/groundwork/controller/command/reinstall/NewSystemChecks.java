@@ -138,9 +138,8 @@ final class NewSystemChecks {
     return namesRelease(url)
         || (url.startsWith("file:")
             && survey.mounts().stream()
-                .noneMatch(
-                    each ->
-                        PathFileSystem.isWithin(url.replaceFirst("^file:/*", "/"), each.path())));
+                .noneMatch(each ->
+                    PathFileSystem.isWithin(url.replaceFirst("^file:/*", "/"), each.path())));
   }
 
   /** Finds the present release as in /7/, /7.9.2009/, 1.el7_9 or +deb12u1. */

@@ -88,15 +88,13 @@ final class SurveyChecks {
                 .findAny()
                 .flatMap(each -> each.soleData(context.sessionPool()))
             : Optional.of("no other host has its files");
-    loss.ifPresent(
-        why ->
-            new HostCheck(findings, host, MaintenanceChecklist.REINSTALL_LOSS)
-                .error(
-                    survey.withClaims(use.directory().path())
-                        + " would be lost with the system disk",
-                    why,
-                    "Move it to a disk of its own (docs/guides/disks.md); a topic can get more replicas instead, and a volume that is not needed can be deleted. "
-                        + leaveOut(host)));
+    loss.ifPresent(why ->
+        new HostCheck(findings, host, MaintenanceChecklist.REINSTALL_LOSS)
+            .error(
+                survey.withClaims(use.directory().path()) + " would be lost with the system disk",
+                why,
+                "Move it to a disk of its own (docs/guides/disks.md); a topic can get more replicas instead, and a volume that is not needed can be deleted. "
+                    + leaveOut(host)));
   }
 
   /** Judges a volume that is no directory. Only its driver knows where its data are. */

@@ -158,16 +158,13 @@ final class HostCleanup {
   private Phase revertible(Phase phase) {
     Facts facts = planContext.facts(hostRemoval.host());
     Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
-    work.replaceAll(
-        (host, resources) ->
-            resources.stream()
-                .filter(
-                    each ->
-                        !(each instanceof Directory directory
-                            && facts.isUnreadable(directory.path())))
-                .filter(each -> !(each instanceof KubernetesObjects || each instanceof HelmRelease))
-                .filter(each -> !(each instanceof File file && facts.isUnreadable(file.path())))
-                .toList());
+    work.replaceAll((host, resources) ->
+        resources.stream()
+            .filter(each ->
+                !(each instanceof Directory directory && facts.isUnreadable(directory.path())))
+            .filter(each -> !(each instanceof KubernetesObjects || each instanceof HelmRelease))
+            .filter(each -> !(each instanceof File file && facts.isUnreadable(file.path())))
+            .toList());
     return phase.with(work);
   }
 

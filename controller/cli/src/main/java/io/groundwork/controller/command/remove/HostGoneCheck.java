@@ -48,16 +48,15 @@ public record HostGoneCheck(
     context.report(new Event.HostActivity(host.name(), "checking whether it answers"));
     hostReachability
         .of(host)
-        .ifPresent(
-            seen -> {
-              throw context.refuse(
-                  host.name(),
-                  "cannot be removed with --gone",
-                  seen,
-                  "Nothing was changed. Remove the host without --gone, which moves its data"
-                      + " first. If it is permanently broken, power it off. If another machine"
-                      + " uses its address, change the address of that machine.");
-            });
+        .ifPresent(seen -> {
+          throw context.refuse(
+              host.name(),
+              "cannot be removed with --gone",
+              seen,
+              "Nothing was changed. Remove the host without --gone, which moves its data"
+                  + " first. If it is permanently broken, power it off. If another machine"
+                  + " uses its address, change the address of that machine.");
+        });
   }
 
   /**

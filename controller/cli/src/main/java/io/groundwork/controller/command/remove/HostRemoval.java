@@ -193,11 +193,10 @@ record HostRemoval(
     PlanContext rest =
         new PlanContext(remaining, facts, planContext.archives(), planContext.unreachable());
     Set<ClusterMember> away = new HashSet<>(planContext.leftDown());
-    away.removeIf(
-        each ->
-            each.host().equals(name())
-                && (!componentsToRemove.stays()
-                    || componentsToRemove.components().contains(each.component())));
+    away.removeIf(each ->
+        each.host().equals(name())
+            && (!componentsToRemove.stays()
+                || componentsToRemove.components().contains(each.component())));
     return away.isEmpty() ? rest : rest.forRepair(away);
   }
 

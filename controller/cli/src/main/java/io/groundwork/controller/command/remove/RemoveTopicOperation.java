@@ -319,12 +319,11 @@ public record RemoveTopicOperation(String topic, boolean dryRun, UserConsent con
             .collect(
                 Collectors.toMap(TopicContents.Reader::group, TopicContents.Reader::committed));
     return now.readers().stream()
-        .filter(
-            each ->
-                !before
-                    .getOrDefault(each.group(), Map.of())
-                    .entrySet()
-                    .containsAll(each.committed().entrySet()))
+        .filter(each ->
+            !before
+                .getOrDefault(each.group(), Map.of())
+                .entrySet()
+                .containsAll(each.committed().entrySet()))
         .map(TopicContents.Reader::group)
         .toList();
   }

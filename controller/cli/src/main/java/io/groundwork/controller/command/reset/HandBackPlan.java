@@ -57,15 +57,14 @@ record HandBackPlan(List<ClusterPlan> plans) {
           .put(member.host().name(), List.of(new HandBack(member.target().unit(), accepted)));
     }
     List<ClusterPlan> plans = new ArrayList<>();
-    work.forEach(
-        (component, resources) -> {
-          List<Phase> phases = new ArrayList<>(guard(planContext, component, accepted));
-          phases.add(phase(start(install, component), resources));
-          ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), planContext);
-          if (plan.hasDrift()) {
-            plans.add(plan);
-          }
-        });
+    work.forEach((component, resources) -> {
+      List<Phase> phases = new ArrayList<>(guard(planContext, component, accepted));
+      phases.add(phase(start(install, component), resources));
+      ClusterPlan plan = new Planner(context).plan(new PhaseList(phases), planContext);
+      if (plan.hasDrift()) {
+        plans.add(plan);
+      }
+    });
     return new HandBackPlan(plans);
   }
 
@@ -85,12 +84,11 @@ record HandBackPlan(List<ClusterPlan> plans) {
     return install.phases().stream()
         .filter(each -> each.component().equals(component) && each.rollingRestartPolicy() != null)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidInputException(
-                    "components." + component,
-                    "its members cannot be handed back, because the id of one is unknown",
-                    "Nothing was changed. Run 'groundwork check', which names it."));
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "components." + component,
+                "its members cannot be handed back, because the id of one is unknown",
+                "Nothing was changed. Run 'groundwork check', which names it."));
   }
 
   private static Phase phase(Phase start, Map<String, List<Resource>> resources) {

@@ -204,11 +204,10 @@ public final class ResetOperation implements Operation {
   private static List<String> changes(List<Item> items) {
     return items.stream()
         .filter(Item::hasDrift)
-        .map(
-            item ->
-                item.drift().differences().stream()
-                    .map(each -> each.seen() + " -> " + each.wanted())
-                    .collect(Collectors.joining("; ", item.resource().id() + " (", ")")))
+        .map(item ->
+            item.drift().differences().stream()
+                .map(each -> each.seen() + " -> " + each.wanted())
+                .collect(Collectors.joining("; ", item.resource().id() + " (", ")")))
         .toList();
   }
 

@@ -97,11 +97,10 @@ final class ResetPreconditions {
               && cluster.equals(ClusteredComponent.clusterOf(other, inventory))
               && context.selectedComponents().contains(play.component())
               && context.changeableHosts().stream()
-                  .anyMatch(
-                      name -> {
-                        Host host = context.runInputs().inventory().hosts().get(name);
-                        return host != null && host.has(play.component());
-                      });
+                  .anyMatch(name -> {
+                    Host host = context.runInputs().inventory().hosts().get(name);
+                    return host != null && host.has(play.component());
+                  });
       if (goes) {
         return true;
       }
@@ -118,9 +117,8 @@ final class ResetPreconditions {
       Map<String, List<Resource>> work = new LinkedHashMap<>();
       phase
           .resourcesByHost()
-          .forEach(
-              (host, resources) ->
-                  work.put(host, resources.stream().filter(Service.class::isInstance).toList()));
+          .forEach((host, resources) ->
+              work.put(host, resources.stream().filter(Service.class::isInstance).toList()));
       phases.add(new Phase(phase.component(), phase.title(), work));
     }
     return new PhaseList(phases);

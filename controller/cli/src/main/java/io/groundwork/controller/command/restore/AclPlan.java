@@ -62,9 +62,8 @@ record AclPlan(
     Inventory inventory = hosts.inventory();
     boolean removesOthers =
         inventory.with(SecuritySettings.NAME).stream()
-            .anyMatch(
-                host ->
-                    KafkaListeners.settings(host).otherUsers() == SecuritySettings.Others.REMOVE);
+            .anyMatch(host ->
+                KafkaListeners.settings(host).otherUsers() == SecuritySettings.Others.REMOVE);
     return new AclPlan(
         saved,
         present,

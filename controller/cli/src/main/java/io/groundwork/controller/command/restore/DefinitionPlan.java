@@ -130,15 +130,14 @@ final class DefinitionPlan {
               .ask(new TopicQuery.Validate(cluster.brokers().servers(), page, VALIDATE_MILLIS))
               .byName();
       page.stream().filter(each -> !rejections.containsKey(each.name())).forEach(topics::add);
-      rejections.forEach(
-          (name, why) ->
-              findings.add(
-                  Finding.error(
-                      null,
-                      BackupChecklist.NOT_RESTORED,
-                      "Kafka rejects the topic " + name,
-                      why,
-                      "Start all brokers, or list the topic under kafka.topics with values that fit, and run install.")));
+      rejections.forEach((name, why) ->
+          findings.add(
+              Finding.error(
+                  null,
+                  BackupChecklist.NOT_RESTORED,
+                  "Kafka rejects the topic " + name,
+                  why,
+                  "Start all brokers, or list the topic under kafka.topics with values that fit, and run install.")));
     }
   }
 
@@ -180,11 +179,10 @@ final class DefinitionPlan {
     Set<Quota> lifted =
         ClusterQuotas.quotas(cluster.brokers()).stream()
             .filter(each -> each.value() == null)
-            .map(
-                each ->
-                    each.user() == null
-                        ? new Quota(Map.of(), List.of("user"), each.kind(), "")
-                        : new Quota(Map.of("user", each.user()), List.of(), each.kind(), ""))
+            .map(each ->
+                each.user() == null
+                    ? new Quota(Map.of(), List.of("user"), each.kind(), "")
+                    : new Quota(Map.of("user", each.user()), List.of(), each.kind(), ""))
             .collect(Collectors.toSet());
     List<String> differing = new ArrayList<>();
     for (Quota quota : saved.quotas()) {

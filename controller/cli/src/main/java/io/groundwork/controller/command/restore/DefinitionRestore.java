@@ -134,22 +134,20 @@ public record DefinitionRestore(RestoreOptions options, @Nullable Set<String> on
         queries ->
             queries
                 .ask(brokers.queryHost(), catalog)
-                .map(
-                    now ->
-                        topics.stream()
-                            .filter(each -> now.topicIds().containsKey(each.name()))
-                            .toList()));
-    topics.forEach(
-        topic ->
-            report(
-                context,
-                brokers,
-                "topic " + topic.name(),
-                "empty, partitions "
-                    + topic.partitions()
-                    + ", replicas "
-                    + topic.replicas()
-                    + (topic.settings().isEmpty() ? "" : ", " + topic.settings())));
+                .map(now ->
+                    topics.stream()
+                        .filter(each -> now.topicIds().containsKey(each.name()))
+                        .toList()));
+    topics.forEach(topic ->
+        report(
+            context,
+            brokers,
+            "topic " + topic.name(),
+            "empty, partitions "
+                + topic.partitions()
+                + ", replicas "
+                + topic.replicas()
+                + (topic.settings().isEmpty() ? "" : ", " + topic.settings())));
   }
 
   private static QueryResult<BackupAnswer.Accounts> accounts(NodeQueries queries, Brokers brokers) {

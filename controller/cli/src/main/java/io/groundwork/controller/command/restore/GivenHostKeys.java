@@ -36,10 +36,9 @@ public record GivenHostKeys(Map<String, String> fingerprints, HostKeys keys) {
         isTrusted = !options.dryRun();
         if (isTrusted) {
           keys.accept(host, key)
-              .ifPresent(
-                  old ->
-                      context.note(
-                          host.name(), "", "the previous known_hosts file was saved as " + old));
+              .ifPresent(old ->
+                  context.note(
+                      host.name(), "", "the previous known_hosts file was saved as " + old));
         } else {
           context.note(
               host.name(),

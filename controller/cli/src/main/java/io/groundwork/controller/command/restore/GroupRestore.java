@@ -71,13 +71,12 @@ public record GroupRestore(RestoreOptions options, String name) implements Opera
     return groups.stream()
         .filter(group -> group.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                RestoreOptions.notSaved(
-                    "--group",
-                    name,
-                    "offsets of this group",
-                    groups.stream().map(Group::name).toList()));
+        .orElseThrow(() ->
+            RestoreOptions.notSaved(
+                "--group",
+                name,
+                "offsets of this group",
+                groups.stream().map(Group::name).toList()));
   }
 
   private void requireStoppedGroup(RunContext context, BackupAnswer.Catalog catalog) {

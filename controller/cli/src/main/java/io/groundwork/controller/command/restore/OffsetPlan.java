@@ -57,15 +57,14 @@ final class OffsetPlan {
     List<String> replaced = new ArrayList<>();
     saved
         .offsets()
-        .forEach(
-            (topic, offsets) -> {
-              TopicContents held = contents.get(topic);
-              if (held == null || !savedPartitions.containsKey(topic)) {
-                replaced.add(topic);
-              } else {
-                plan(topic, offsets, held.partitions());
-              }
-            });
+        .forEach((topic, offsets) -> {
+          TopicContents held = contents.get(topic);
+          if (held == null || !savedPartitions.containsKey(topic)) {
+            replaced.add(topic);
+          } else {
+            plan(topic, offsets, held.partitions());
+          }
+        });
     if (!replaced.isEmpty()) {
       findings.add(
           Finding.warning(
@@ -76,9 +75,8 @@ final class OffsetPlan {
               "In a new topic with that name, the group begins at the first message."));
     }
     new TreeMap<>(contents)
-        .forEach(
-            (topic, held) ->
-                planUnsaved(topic, savedPartitions.getOrDefault(topic, 0), held.partitions()));
+        .forEach((topic, held) ->
+            planUnsaved(topic, savedPartitions.getOrDefault(topic, 0), held.partitions()));
     if (!unsaved.isEmpty()) {
       findings.add(
           Finding.warning(

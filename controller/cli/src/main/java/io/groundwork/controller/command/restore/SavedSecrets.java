@@ -31,11 +31,10 @@ record SavedSecrets(Backup.Folder saved) {
             .map(each -> each.group(1))
             .collect(Collectors.toSet());
     return saved.files().stream()
-        .filter(
-            file ->
-                NAME.matcher(file.name()).find()
-                    || CONTENT.matcher(text(file)).find()
-                    || inserted.contains(String.valueOf(Path.of(file.name()).getFileName())))
+        .filter(file ->
+            NAME.matcher(file.name()).find()
+                || CONTENT.matcher(text(file)).find()
+                || inserted.contains(String.valueOf(Path.of(file.name()).getFileName())))
         .map(file -> Path.of(file.name()))
         .toList();
   }
@@ -45,15 +44,12 @@ record SavedSecrets(Backup.Folder saved) {
     return paths().stream()
         .flatMap(file -> Stream.ofNullable(file.getParent()))
         .distinct()
-        .filter(
-            folder ->
-                saved.files().stream()
-                    .map(LocalFile::name)
-                    .noneMatch(
-                        name ->
-                            name.equals(folder + "/" + SecretsInGit.IGNORE_FILE)
-                                || (Path.of(name).startsWith(folder)
-                                    && name.matches(".*\\.ya?ml"))))
+        .filter(folder ->
+            saved.files().stream()
+                .map(LocalFile::name)
+                .noneMatch(name ->
+                    name.equals(folder + "/" + SecretsInGit.IGNORE_FILE)
+                        || (Path.of(name).startsWith(folder) && name.matches(".*\\.ya?ml"))))
         .sorted()
         .toList();
   }

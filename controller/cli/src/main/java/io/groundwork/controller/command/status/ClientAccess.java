@@ -62,31 +62,26 @@ public final class ClientAccess {
     var answers =
         planContext.hostsWith(Baseline.NAME).stream()
             // With 'off', the facts of an install are from before it has stopped firewalld.
-            .filter(
-                host ->
-                    planContext.facts(host).traits().isFirewalldRunning()
-                        && Baseline.settings(host).firewall() != BaselineSettings.Firewall.OFF)
+            .filter(host ->
+                planContext.facts(host).traits().isFirewalldRunning()
+                    && Baseline.settings(host).firewall() != BaselineSettings.Firewall.OFF)
             .map(host -> executor.start(() -> endpoints(host)))
             .toList();
     Map<Admission, List<String>> groups = new LinkedHashMap<>();
     HostExecutor.awaitAll(answers).stream()
         .flatMap(List::stream)
-        .forEach(
-            each ->
-                groups
-                    .computeIfAbsent(each.admission(), key -> new ArrayList<>())
-                    .add(each.text()));
+        .forEach(each ->
+            groups.computeIfAbsent(each.admission(), key -> new ArrayList<>()).add(each.text()));
     List<StatusLine> lines = new ArrayList<>();
-    groups.forEach(
-        (each, endpoints) ->
-            lines.add(
-                new StatusLine(
-                        each.component(),
-                        null,
-                        "clients",
-                        each.level(),
-                        each.before() + Format.shortList(endpoints) + each.after())
-                    .endingWith(each.nextStep())));
+    groups.forEach((each, endpoints) ->
+        lines.add(
+            new StatusLine(
+                    each.component(),
+                    null,
+                    "clients",
+                    each.level(),
+                    each.before() + Format.shortList(endpoints) + each.after())
+                .endingWith(each.nextStep())));
     return lines;
   }
 
@@ -115,11 +110,10 @@ public final class ClientAccess {
                     host.address(), List.copyOf(owners.keySet()), LIMIT_MILLIS))
             .map(found -> clients(host, found.byPort(), internal));
     return owners.entrySet().stream()
-        .map(
-            port ->
-                new ClientEndpoint(
-                    IpAddresses.endpoint(host.address(), port.getKey()),
-                    admission(host, port.getValue(), port.getKey(), answer)))
+        .map(port ->
+            new ClientEndpoint(
+                IpAddresses.endpoint(host.address(), port.getKey()),
+                admission(host, port.getValue(), port.getKey(), answer)))
         .toList();
   }
 

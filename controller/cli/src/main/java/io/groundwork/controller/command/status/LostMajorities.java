@@ -53,13 +53,11 @@ final class LostMajorities {
         components.add(name);
         components.addAll(dependent);
         StatusKind kind = name.equals(Controllers.NAME) ? StatusKind.QUORUM_LOST : StatusKind.OTHER;
-        dependent.forEach(
-            other ->
-                lines.add(
-                    new StatusLine(
-                            other, null, "not asked", Level.WARNING, name + " has no majority")
-                        .withKind(kind)
-                        .withNextStep("Bring back the members of " + name + ".")));
+        dependent.forEach(other ->
+            lines.add(
+                new StatusLine(other, null, "not asked", Level.WARNING, name + " has no majority")
+                    .withKind(kind)
+                    .withNextStep("Bring back the members of " + name + ".")));
       }
     }
   }

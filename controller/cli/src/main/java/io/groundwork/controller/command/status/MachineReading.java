@@ -124,9 +124,8 @@ public record MachineReading(
     for (ProcessRow seen : card.processes()) {
       boolean isOut =
           results.answers().lines().stream()
-              .filter(
-                  line ->
-                      card.name().equals(line.host()) && line.component().equals(seen.component()))
+              .filter(line ->
+                  card.name().equals(line.host()) && line.component().equals(seen.component()))
               .anyMatch(line -> line.kind().isOutage());
       ProcessRow process =
           isOut ? new ProcessRow(seen.component(), seen.id(), seen.version(), Presence.AWAY) : seen;

@@ -20,12 +20,11 @@ final class PatientCheck {
     for (int tries = 1; ; tries++) {
       AtomicBoolean wasSilent = new AtomicBoolean();
       Verdict verdict =
-          gate.check(
-              (host, query) -> {
-                Answer answer = queries.send(host, query);
-                wasSilent.compareAndSet(false, answer instanceof Answer.Failure);
-                return answer;
-              });
+          gate.check((host, query) -> {
+            Answer answer = queries.send(host, query);
+            wasSilent.compareAndSet(false, answer instanceof Answer.Failure);
+            return answer;
+          });
       if (!(verdict instanceof Verdict.NotYet)
           || !wasSilent.get()
           || tries == TRIES

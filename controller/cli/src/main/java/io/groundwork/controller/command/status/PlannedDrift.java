@@ -32,24 +32,22 @@ final class PlannedDrift {
     ClusterPlan plan = new PendingStages(context, planContext).planWithPreview();
     List<StatusLine> lines = new ArrayList<>();
     new TreeMap<>(plan.itemsByHost())
-        .forEach(
-            (host, items) -> {
-              List<String> drifted =
-                  items.stream().filter(Item::hasDrift).map(item -> item.resource().id()).toList();
-              if (!drifted.isEmpty()) {
-                String more = drifted.size() > SHOWN ? ", ..." : "";
-                String names =
-                    String.join(", ", drifted.subList(0, Math.min(SHOWN, drifted.size())));
-                lines.add(
-                    new StatusLine(
-                            NAME,
-                            host,
-                            "would change",
-                            Level.WARNING,
-                            drifted.size() + ": " + names + more)
-                        .withNextStep("Run groundwork plan for the differences."));
-              }
-            });
+        .forEach((host, items) -> {
+          List<String> drifted =
+              items.stream().filter(Item::hasDrift).map(item -> item.resource().id()).toList();
+          if (!drifted.isEmpty()) {
+            String more = drifted.size() > SHOWN ? ", ..." : "";
+            String names = String.join(", ", drifted.subList(0, Math.min(SHOWN, drifted.size())));
+            lines.add(
+                new StatusLine(
+                        NAME,
+                        host,
+                        "would change",
+                        Level.WARNING,
+                        drifted.size() + ": " + names + more)
+                    .withNextStep("Run groundwork plan for the differences."));
+          }
+        });
     return lines.isEmpty()
         ? List.of(new StatusLine(NAME, null, "would change", Level.PASS, "nothing"))
         : lines;

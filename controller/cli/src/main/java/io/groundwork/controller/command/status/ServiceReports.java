@@ -45,27 +45,23 @@ final class ServiceReports {
             name,
             context
                 .executor()
-                .start(
-                    () ->
-                        confirmed(
-                            () ->
-                                runner.ask(planContext, component).stream()
-                                    // Other lines name the services that are away.
-                                    .filter(
-                                        found ->
-                                            found.host() == null
-                                                || services.isServing(name, found.host()))
-                                    .toList(),
-                            () -> HostExecutor.join(members).getOrDefault(name, List.of()))));
+                .start(() ->
+                    confirmed(
+                        () ->
+                            runner.ask(planContext, component).stream()
+                                // Other lines name the services that are away.
+                                .filter(found ->
+                                    found.host() == null || services.isServing(name, found.host()))
+                                .toList(),
+                        () -> HostExecutor.join(members).getOrDefault(name, List.of()))));
         if (context.selectedComponents().contains(name)) {
           uses.add(
               context
                   .executor()
-                  .start(
-                      () ->
-                          runner.readiness(planContext, component).stream()
-                              .map(found -> line(name, found))
-                              .toList()));
+                  .start(() ->
+                      runner.readiness(planContext, component).stream()
+                          .map(found -> line(name, found))
+                          .toList()));
           uses.add(
               context
                   .executor()
@@ -102,10 +98,9 @@ final class ServiceReports {
         found ->
             LiveChecks.isSilence(found)
                 && causes.get().stream()
-                    .anyMatch(
-                        cause ->
-                            cause.level() == Level.ERROR
-                                && (found.host() == null || found.host().equals(cause.host())));
+                    .anyMatch(cause ->
+                        cause.level() == Level.ERROR
+                            && (found.host() == null || found.host().equals(cause.host())));
     List<Finding> first = ask.get().stream().filter(isExplained.negate()).toList();
     return first.stream().noneMatch(LiveChecks::isSilence)
         ? first

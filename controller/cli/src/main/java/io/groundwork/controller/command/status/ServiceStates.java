@@ -111,17 +111,15 @@ public final class ServiceStates {
   List<StatusLine> lines() {
     List<StatusLine> lines = new ArrayList<>();
     List<CompletableFuture<StatusLine>> away = new ArrayList<>();
-    services.forEach(
-        (component, all) -> {
-          if (!all.isEmpty()) {
-            lines.add(summary(component, all, List.of()));
-          }
-          all.stream()
-              .filter(service -> !isListening(service))
-              .forEach(
-                  service ->
-                      away.add(context.executor().start(() -> describe(component, service))));
-        });
+    services.forEach((component, all) -> {
+      if (!all.isEmpty()) {
+        lines.add(summary(component, all, List.of()));
+      }
+      all.stream()
+          .filter(service -> !isListening(service))
+          .forEach(
+              service -> away.add(context.executor().start(() -> describe(component, service))));
+    });
     lines.addAll(HostExecutor.awaitAll(away));
     return lines;
   }
@@ -179,12 +177,8 @@ public final class ServiceStates {
     ServiceStartRecord started =
         services.getOrDefault(component, List.of()).stream()
             .filter(service -> service.host().equals(name))
-            .flatMap(
-                service ->
-                    InstalledCluster.of(planContext)
-                        .machine(name)
-                        .lastStart(service.unit())
-                        .stream())
+            .flatMap(service ->
+                InstalledCluster.of(planContext).machine(name).lastStart(service.unit()).stream())
             .findFirst()
             .orElse(null);
     if (started == null || its == null || host == null) {

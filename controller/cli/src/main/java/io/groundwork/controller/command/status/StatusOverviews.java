@@ -68,10 +68,9 @@ record StatusOverviews(
     return new StatusProblem(
         line.nextStep().isEmpty() ? line.withNextStep(command) : line,
         row.consequences().stream()
-            .map(
-                each ->
-                    (each.component().equals(line.component()) ? "" : each.component() + ": ")
-                        + Consequences.summary(each))
+            .map(each ->
+                (each.component().equals(line.component()) ? "" : each.component() + ": ")
+                    + Consequences.summary(each))
             .toList(),
         runbook == null ? "" : runbook.page());
   }

@@ -56,11 +56,10 @@ public final class StatusReader {
       List<StatusLine> all = new ArrayList<>(memberLines);
       for (StatusLine line : lines) {
         if (line.kind() == StatusKind.MEMBERS) {
-          all.replaceAll(
-              each ->
-                  each.kind() == line.kind() && each.component().equals(line.component())
-                      ? line
-                      : each);
+          all.replaceAll(each ->
+              each.kind() == line.kind() && each.component().equals(line.component())
+                  ? line
+                  : each);
         } else {
           all.add(line);
         }
@@ -183,9 +182,8 @@ public final class StatusReader {
     List<StatusLine> lines = new ArrayList<>(lost.lines());
     new PendingStages(context, planContext)
         .outlooks()
-        .forEach(
-            (component, text) ->
-                lines.add(new StatusLine(component, null, "metadata", Level.PASS, text)));
+        .forEach((component, text) ->
+            lines.add(new StatusLine(component, null, "metadata", Level.PASS, text)));
     lines.addAll(services.summariesWithout(outages));
     lines.addAll(HostExecutor.join(reports));
     lines.addAll(HostExecutor.join(verdicts));
@@ -232,15 +230,14 @@ public final class StatusReader {
     return phase.rollingRestartPolicy() == null || serving.isEmpty()
         ? List.of()
         : phase.rollingRestartPolicy().availabilityRisks(serving, context.sessionPool()).stream()
-            .map(
-                risk ->
-                    new StatusLine(
-                            phase.component(),
-                            risk.host(),
-                            risk.host() == null ? "no spare" : risk.id(),
-                            Level.WARNING,
-                            risk.seen())
-                        .withNextStep(risk.action()))
+            .map(risk ->
+                new StatusLine(
+                        phase.component(),
+                        risk.host(),
+                        risk.host() == null ? "no spare" : risk.id(),
+                        Level.WARNING,
+                        risk.seen())
+                    .withNextStep(risk.action()))
             .toList();
   }
 
@@ -275,22 +272,20 @@ public final class StatusReader {
     List<StatusLine> lines =
         all.stream()
             .filter(disk -> disk.level() != Level.PASS)
-            .map(
-                disk ->
-                    new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text())
-                        .withKind(StatusKind.DISK)
-                        .withNextStep(DataDiskUsage.NEXT_STEP))
+            .map(disk ->
+                new StatusLine("disks", disk.host(), "data disk", disk.level(), disk.text())
+                    .withKind(StatusKind.DISK)
+                    .withNextStep(DataDiskUsage.NEXT_STEP))
             .toList();
     return lines.isEmpty()
         ? all.stream().max(Comparator.comparingInt(DataDiskUsage.Usage::percent)).stream()
-            .map(
-                disk ->
-                    new StatusLine(
-                        "disks",
-                        null,
-                        StatusKind.FULLEST_DISK,
-                        Level.PASS,
-                        disk.host() + ": " + disk.text()))
+            .map(disk ->
+                new StatusLine(
+                    "disks",
+                    null,
+                    StatusKind.FULLEST_DISK,
+                    Level.PASS,
+                    disk.host() + ": " + disk.text()))
             .toList()
         : lines;
   }

@@ -94,12 +94,11 @@ public final class StoppableHosts {
     }
     List<String> free = new ArrayList<>();
     Map<String, List<String>> bound = new LinkedHashMap<>();
-    reasons.forEach(
-        (host, reason) -> {
-          String why = HostExecutor.join(reason);
-          verdicts.add(new StopVerdict(name, host, why.isEmpty() ? null : why));
-          (why.isEmpty() ? free : bound.computeIfAbsent(why, each -> new ArrayList<>())).add(host);
-        });
+    reasons.forEach((host, reason) -> {
+      String why = HostExecutor.join(reason);
+      verdicts.add(new StopVerdict(name, host, why.isEmpty() ? null : why));
+      (why.isEmpty() ? free : bound.computeIfAbsent(why, each -> new ArrayList<>())).add(host);
+    });
     List<StatusLine> lines = new ArrayList<>();
     if (!free.isEmpty()) {
       String one = free.size() == 1 ? "" : ", one at a time";
@@ -107,15 +106,14 @@ public final class StoppableHosts {
           new StatusLine(
               name, null, StatusKind.MAY_STOP, Level.PASS, String.join(", ", free) + one));
     }
-    bound.forEach(
-        (why, of) ->
-            lines.add(
-                new StatusLine(
-                    name,
-                    null,
-                    StatusKind.MUST_NOT_STOP,
-                    Level.WARNING,
-                    String.join(", ", of) + ": " + why)));
+    bound.forEach((why, of) ->
+        lines.add(
+            new StatusLine(
+                name,
+                null,
+                StatusKind.MUST_NOT_STOP,
+                Level.WARNING,
+                String.join(", ", of) + ": " + why)));
     return lines;
   }
 

@@ -215,12 +215,11 @@ class AdoptedInventoryTest {
 
   @Test
   void optionsThatJava17LacksBecomeComments() throws IOException {
-    cluster.eachBroker(
-        each ->
-            each.options(
-                "-XX:+UseConcMarkSweepGC",
-                "-XX:MetaspaceSize=96m",
-                "-Djava.security.auth.login.config=/etc/kafka/jaas.conf"));
+    cluster.eachBroker(each ->
+        each.options(
+            "-XX:+UseConcMarkSweepGC",
+            "-XX:MetaspaceSize=96m",
+            "-Djava.security.auth.login.config=/etc/kafka/jaas.conf"));
     cluster.paths = new HostAnswer.Paths(Map.of("/etc/kafka", "/opt/kafka/config"), List.of());
 
     assertThat(cluster.adopt())
@@ -298,10 +297,9 @@ class AdoptedInventoryTest {
 
   @Test
   void factorsOfOneLeaveNoWarningForLaterCommands() throws IOException {
-    cluster.eachBroker(
-        each ->
-            each.with(
-                "offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1"));
+    cluster.eachBroker(each ->
+        each.with(
+            "offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1"));
 
     cluster.adopt();
 
@@ -331,10 +329,9 @@ class AdoptedInventoryTest {
 
   @Test
   void membersKeepTheAddressesUnderWhichTheyKnowEachOther() throws IOException {
-    cluster.members.forEach(
-        (n, each) ->
-            each.with("server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888")
-                .with("server." + n + "=0.0.0.0:2888:3888"));
+    cluster.members.forEach((n, each) ->
+        each.with("server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888")
+            .with("server." + n + "=0.0.0.0:2888:3888"));
 
     assertThat(cluster.adopt()).contains("    address: zk1\n    ssh: {address: 10.0.0.1}\n");
   }
@@ -362,12 +359,11 @@ class AdoptedInventoryTest {
     cluster
         .members
         .values()
-        .forEach(
-            each ->
-                each.jars(
-                    libs + "activation-1.1.1.jar",
-                    libs + "kafka_2.13-3.9.2-sources.jar",
-                    libs + "kafka_2.13-3.9.2.jar"));
+        .forEach(each ->
+            each.jars(
+                libs + "activation-1.1.1.jar",
+                libs + "kafka_2.13-3.9.2-sources.jar",
+                libs + "kafka_2.13-3.9.2.jar"));
 
     assertThat(cluster.adopt())
         .contains(
@@ -427,10 +423,9 @@ class AdoptedInventoryTest {
 
   @Test
   void gitTakesTheInventoryButNoSecret() throws IOException {
-    cluster.eachBroker(
-        each ->
-            each.with(
-                "ssl.key.password=geheim\naudit.api_key=geheim\naudit.db=UID=a;PWD=geheim\naudit.url=jdbc:oracle:thin:a/geheim@db"));
+    cluster.eachBroker(each ->
+        each.with(
+            "ssl.key.password=geheim\naudit.api_key=geheim\naudit.db=UID=a;PWD=geheim\naudit.url=jdbc:oracle:thin:a/geheim@db"));
 
     assertThat(cluster.adopt()).doesNotContain("geheim");
     assertThat(GitWorkTree.init(directory).addAll()).containsExactly("prod.yaml");

@@ -192,10 +192,9 @@ final class RunningCluster {
     assertThatThrownBy(this::adopt).isInstanceOf(RunAbortedException.class);
     assertThat(directory).isEmptyDirectory();
     return events(Event.Failed.class)
-        .map(
-            e ->
-                "%d %s %s: %s"
-                    .formatted(e.exitCode(), e.host() == null ? "-" : e.host(), e.what(), e.why()))
+        .map(e ->
+            "%d %s %s: %s"
+                .formatted(e.exitCode(), e.host() == null ? "-" : e.host(), e.what(), e.why()))
         .toList();
   }
 

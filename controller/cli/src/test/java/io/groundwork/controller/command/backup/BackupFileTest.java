@@ -197,16 +197,15 @@ class BackupFileTest {
   @Test
   void aNewerFormatIsNamed() throws IOException {
     byte[] manifest = "{\"format\":3}".getBytes(StandardCharsets.UTF_8);
-    encrypt(
-        plain -> {
-          TarArchiveOutputStream tar = new TarArchiveOutputStream(plain);
-          TarArchiveEntry entry = new TarArchiveEntry("backup.json");
-          entry.setSize(manifest.length);
-          tar.putArchiveEntry(entry);
-          tar.write(manifest);
-          tar.closeArchiveEntry();
-          tar.finish();
-        });
+    encrypt(plain -> {
+      TarArchiveOutputStream tar = new TarArchiveOutputStream(plain);
+      TarArchiveEntry entry = new TarArchiveEntry("backup.json");
+      entry.setSize(manifest.length);
+      tar.putArchiveEntry(entry);
+      tar.write(manifest);
+      tar.closeArchiveEntry();
+      tar.finish();
+    });
 
     assertThatThrownBy(file()::read)
         .hasMessageContaining(

@@ -44,17 +44,16 @@ class ConnectorCommandsTest {
         Map.of("connector.class", POSTGRES, "database.hostname", "db1", "slot.name", "shop_slot"),
         FAILED);
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
-    scenario.nodes.forEach(
-        (host, node) -> {
-          node.answers =
-              query ->
-                  query instanceof NodeQuery.ConfigurationText file
-                          && file.path().equals(SecretsFile.path("shop"))
-                      ? new Answer.Text("a=b")
-                      : cluster.answer(query);
-          node.differs(NO_SECRETS, "present");
-          node.onApplied = applied::add;
-        });
+    scenario.nodes.forEach((host, node) -> {
+      node.answers =
+          query ->
+              query instanceof NodeQuery.ConfigurationText file
+                      && file.path().equals(SecretsFile.path("shop"))
+                  ? new Answer.Text("a=b")
+                  : cluster.answer(query);
+      node.differs(NO_SECRETS, "present");
+      node.onApplied = applied::add;
+    });
   }
 
   private int run(Operation operation) {
@@ -133,12 +132,10 @@ class ConnectorCommandsTest {
     scenario.only = List.of(only);
 
     int ended =
-        run(
-            context ->
-                new LiveCheckRunner(context)
-                    .checkAfterChange(
-                        ClusterPlan.join(
-                            new ClusterReader(context).read(Access.VERIFY), List.of())));
+        run(context ->
+            new LiveCheckRunner(context)
+                .checkAfterChange(
+                    ClusterPlan.join(new ClusterReader(context).read(Access.VERIFY), List.of())));
 
     assertThat(scenario.events(Event.Finding.class))
         .filteredOn(each -> each.id().equals("connector-failed"))

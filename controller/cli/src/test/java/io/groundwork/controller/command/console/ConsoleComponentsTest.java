@@ -35,9 +35,8 @@ class ConsoleComponentsTest {
     RunScenario scenario = new RunScenario(hosts);
     scenario.nodes.forEach((host, node) -> node.answers = query -> answers.apply(host, query));
     Path file = work.resolve("cluster.html");
-    scenario.run(
-        context ->
-            new ConsoleOperation(context, new RunLogs(work), ConsolePace.USUAL, null).write(file));
+    scenario.run(context ->
+        new ConsoleOperation(context, new RunLogs(work), ConsolePace.USUAL, null).write(file));
     return ConsoleOperationTest.text(Files.readString(file));
   }
 

@@ -41,12 +41,11 @@ class UploadProgressTest {
     assertThat(progress).hasSizeBetween(2, 21);
     assertThat(spent)
         .singleElement()
-        .satisfies(
-            e -> {
-              assertThat(e.host()).isEqualTo("node1");
-              assertThat(e.activity()).isEqualTo("kafka.tgz");
-              assertThat(e.bytes()).isEqualTo(SIZE);
-            });
+        .satisfies(e -> {
+          assertThat(e.host()).isEqualTo("node1");
+          assertThat(e.activity()).isEqualTo("kafka.tgz");
+          assertThat(e.bytes()).isEqualTo(SIZE);
+        });
     assertThat(progress.get(progress.size() - 1))
         .isEqualTo("node1 uploading kafka.tgz: 3 of 3 MB, 100 %");
   }

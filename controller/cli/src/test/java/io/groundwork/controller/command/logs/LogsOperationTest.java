@@ -49,15 +49,14 @@ class LogsOperationTest {
 
   @BeforeEach
   void eachBrokerSendsOneEntryAPage() {
-    scenario.nodes.forEach(
-        (host, node) -> {
-          brokerLogs.put(host, new CopyOnWriteArrayList<>());
-          node.answers =
-              query ->
-                  query instanceof LogPage.Query wanted
-                      ? page(host, wanted)
-                      : new Answer.Failure("no", false);
-        });
+    scenario.nodes.forEach((host, node) -> {
+      brokerLogs.put(host, new CopyOnWriteArrayList<>());
+      node.answers =
+          query ->
+              query instanceof LogPage.Query wanted
+                  ? page(host, wanted)
+                  : new Answer.Failure("no", false);
+    });
   }
 
   private LogPage page(String host, LogPage.Query query) {

@@ -50,14 +50,12 @@ class NodeRebootOperationTest {
 
   @BeforeEach
   void setUp() {
-    scenario.nodes.forEach(
-        (host, node) -> {
-          machines.put(host, new FakeMachine(node, scenario.journal));
-          Function<NodeQuery<?>, Answer> machine = node.answers;
-          node.answers =
-              query ->
-                  query instanceof KubernetesQuery ? answer(host, query) : machine.apply(query);
-        });
+    scenario.nodes.forEach((host, node) -> {
+      machines.put(host, new FakeMachine(node, scenario.journal));
+      Function<NodeQuery<?>, Answer> machine = node.answers;
+      node.answers =
+          query -> query instanceof KubernetesQuery ? answer(host, query) : machine.apply(query);
+    });
   }
 
   private Answer answer(String host, NodeQuery<?> query) {

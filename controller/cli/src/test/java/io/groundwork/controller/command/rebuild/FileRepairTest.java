@@ -251,11 +251,10 @@ class FileRepairTest {
     c.symptoms.put(
         KEEPER.unit(), new Symptoms(false, "failed", "java.lang.NullPointerException", List.of()));
 
-    scenario.run(
-        context -> {
-          new ClusterReader(context).read(Access.VERIFY);
-          new GateRunner(context).findClosedGates(List.of(new Serving(serving)));
-        });
+    scenario.run(context -> {
+      new ClusterReader(context).read(Access.VERIFY);
+      new GateRunner(context).findClosedGates(List.of(new Serving(serving)));
+    });
 
     Event.GateChecked gate = scenario.events(Event.GateChecked.class).get(0);
     assertThat(gate.reason().explanation()).isEqualTo(FILE + " is empty");

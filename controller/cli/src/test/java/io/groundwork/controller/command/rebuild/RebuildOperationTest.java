@@ -156,13 +156,12 @@ class RebuildOperationTest {
 
   @Test
   void anUnknownHostIsAnError() {
-    assertThatThrownBy(
-            () ->
-                scenario.run(
-                    new RebuildOperation(
-                        new RebuildOperation.RebuildOptions(
-                            "keeper", null, acceptedLosses, Set.of(), false, UserConsent.GIVEN),
-                        keys)))
+    assertThatThrownBy(() ->
+            scenario.run(
+                new RebuildOperation(
+                    new RebuildOperation.RebuildOptions(
+                        "keeper", null, acceptedLosses, Set.of(), false, UserConsent.GIVEN),
+                    keys)))
         .isInstanceOf(InvalidInputException.class)
         .hasMessageContaining("not found in the inventory");
   }
@@ -250,11 +249,9 @@ class RebuildOperationTest {
   void aChangeThatInstallWouldRefuseIsRefused() {
     scenario.components.get("keeper").liveChecks =
         LiveChecks.of(
-            LiveCheck.CHANGES.check(
-                (changes, findings) ->
-                    findings.add(
-                        RollingRestartPolicy.missingData(
-                            "c", "keeps less", "lost", "restore it"))));
+            LiveCheck.CHANGES.check((changes, findings) ->
+                findings.add(
+                    RollingRestartPolicy.missingData("c", "keeps less", "lost", "restore it"))));
     run(NEW);
 
     assertThat(scenario.exit()).isEqualTo(3);

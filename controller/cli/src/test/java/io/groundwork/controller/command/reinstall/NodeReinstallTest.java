@@ -61,25 +61,21 @@ class NodeReinstallTest {
   @BeforeEach
   void setUp() {
     scenario.limit = List.of("cp1", "w1");
-    scenario.nodes.forEach(
-        (host, node) -> {
-          machines.put(host, new FakeMachine(node, scenario.journal));
-          Function<NodeQuery<?>, Answer> machine = node.answers;
-          node.answers =
-              query ->
-                  query instanceof RebootQuery
-                          || query instanceof ReinstallQuery
-                          || query instanceof NodeQuery.Clock
-                      ? machine.apply(query)
-                      : answer(host, query);
-          node.afterApplying.put(
-              JOIN,
-              joined ->
-                  joined
-                      .facts
-                      .file(KubeNode.MEMBER, "")
-                      .file("/etc/kubernetes/pki/ca.crt", "ours"));
-        });
+    scenario.nodes.forEach((host, node) -> {
+      machines.put(host, new FakeMachine(node, scenario.journal));
+      Function<NodeQuery<?>, Answer> machine = node.answers;
+      node.answers =
+          query ->
+              query instanceof RebootQuery
+                      || query instanceof ReinstallQuery
+                      || query instanceof NodeQuery.Clock
+                  ? machine.apply(query)
+                  : answer(host, query);
+      node.afterApplying.put(
+          JOIN,
+          joined ->
+              joined.facts.file(KubeNode.MEMBER, "").file("/etc/kubernetes/pki/ca.crt", "ours"));
+    });
     layOut(List.of(), new DataLocation(ETCD, "/", true, 1000L, null, null, null));
   }
 

@@ -106,17 +106,15 @@ class ReinstallOperationTest extends ReinstallScenario {
   @MethodSource("steps")
   void afterAnInterruptionAtAnyStepTheProgramStillRunsOnceForEachHost(int step) {
     AtomicInteger left = new AtomicInteger(step);
-    HOSTS.forEach(
-        host ->
-            node(host).onApplied =
-                node(host)
-                    .onApplied
-                    .andThen(
-                        resource -> {
-                          if (left.decrementAndGet() == 0) {
-                            interrupt();
-                          }
-                        }));
+    HOSTS.forEach(host ->
+        node(host).onApplied =
+            node(host)
+                .onApplied
+                .andThen(resource -> {
+                  if (left.decrementAndGet() == 0) {
+                    interrupt();
+                  }
+                }));
     expect(130);
 
     if (reinstall() != 0) {
@@ -159,11 +157,10 @@ class ReinstallOperationTest extends ReinstallScenario {
 
   @Test
   void aNewSystemMayHaveTheOldKeyAndMachineId() {
-    afterReplacing(
-        host -> {
-          presented.put(host, fingerprint(host, 0));
-          node(host).facts.machineId("id-of-" + host);
-        });
+    afterReplacing(host -> {
+      presented.put(host, fingerprint(host, 0));
+      node(host).facts.machineId("id-of-" + host);
+    });
 
     expect(0);
     assertThat(calledFor()).isEqualTo(HOSTS);
@@ -207,11 +204,10 @@ class ReinstallOperationTest extends ReinstallScenario {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aDiskThatWasFormattedOrEmptiedStopsTheRound(boolean isFormatted) {
-    afterReplacing(
-        host -> {
-          node(host).afterApplying.clear();
-          node(host).diskContents = isFormatted ? "" : node(host).diskContents;
-        });
+    afterReplacing(host -> {
+      node(host).afterApplying.clear();
+      node(host).diskContents = isFormatted ? "" : node(host).diskContents;
+    });
 
     expect(3, "a data disk was wiped or lost", "groundwork rebuild --host a");
     expect(3, isFormatted ? "/data (UUID u1)" : "the files of /data/broker are gone");
@@ -322,13 +318,9 @@ class ReinstallOperationTest extends ReinstallScenario {
   @Test
   void filesThatReachASystemDiskDuringTheRoundKeepThatHost() {
     broker.dataKind = DataDirectory.Kind.VOLUME;
-    afterReplacing(
-        host ->
-            layOut(
-                "b",
-                DISK,
-                new MachineLayout.DataLocation(DATA, "/", true, 9L, null, null, null),
-                3));
+    afterReplacing(host ->
+        layOut(
+            "b", DISK, new MachineLayout.DataLocation(DATA, "/", true, 9L, null, null, null), 3));
 
     expect(3, "would be lost with the system disk");
     assertThat(calledFor()).containsExactly("a");

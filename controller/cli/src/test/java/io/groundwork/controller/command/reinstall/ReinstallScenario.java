@@ -149,11 +149,10 @@ abstract class ReinstallScenario implements HostKeys {
   }
 
   int reinstall() {
-    return run(
-        (environment, timeout, cancellation) -> {
-          calls.add(environment);
-          return program.apply(environment.get("GROUNDWORK_HOST"));
-        });
+    return run((environment, timeout, cancellation) -> {
+      calls.add(environment);
+      return program.apply(environment.get("GROUNDWORK_HOST"));
+    });
   }
 
   int survey() {
@@ -200,11 +199,10 @@ abstract class ReinstallScenario implements HostKeys {
 
   String output() {
     return scenario.events.stream()
-        .filter(
-            each ->
-                each instanceof Event.Note
-                    || each instanceof Event.Finding
-                    || each instanceof Event.Failed)
+        .filter(each ->
+            each instanceof Event.Note
+                || each instanceof Event.Finding
+                || each instanceof Event.Failed)
         .toList()
         .toString();
   }

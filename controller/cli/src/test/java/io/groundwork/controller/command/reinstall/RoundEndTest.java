@@ -13,12 +13,11 @@ class RoundEndTest extends ReinstallScenario {
   void interruptBeforeTheLockOut() {
     var before = node("a").onApplied;
     node("a").onApplied =
-        before.andThen(
-            resource -> {
-              if (resource instanceof File file && file.content().contains("\"lockOut\" : \"")) {
-                scenario.cancellation.cancel(Cancellation.CancelReason.INTERRUPTED);
-              }
-            });
+        before.andThen(resource -> {
+          if (resource instanceof File file && file.content().contains("\"lockOut\" : \"")) {
+            scenario.cancellation.cancel(Cancellation.CancelReason.INTERRUPTED);
+          }
+        });
     assertThat(reinstall()).isEqualTo(130);
     node("a").onApplied = before;
   }

@@ -12,13 +12,12 @@ class SystemWaiterTest extends ReinstallScenario {
   private final AtomicInteger refusals = new AtomicInteger();
 
   private void newSystemAnswers(SessionException refusal) {
-    afterReplacing(
-        replaced ->
-            onLogin =
-                host -> {
-                  refusals.incrementAndGet();
-                  throw refusal;
-                });
+    afterReplacing(replaced ->
+        onLogin =
+            host -> {
+              refusals.incrementAndGet();
+              throw refusal;
+            });
   }
 
   @Test

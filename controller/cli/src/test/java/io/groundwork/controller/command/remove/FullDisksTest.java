@@ -185,11 +185,10 @@ class FullDisksTest {
   private RunScenario scenario() {
     RunScenario scenario = new RunScenario(cluster);
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
-    scenario.nodes.forEach(
-        (host, node) -> {
-          node.answers = query -> answer(host, query);
-          node.onApplied = applied::add;
-        });
+    scenario.nodes.forEach((host, node) -> {
+      node.answers = query -> answer(host, query);
+      node.onApplied = applied::add;
+    });
     return scenario;
   }
 

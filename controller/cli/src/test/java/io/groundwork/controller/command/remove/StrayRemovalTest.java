@@ -116,11 +116,10 @@ class StrayRemovalTest {
   private int run(Operation operation) {
     RunScenario scenario = new RunScenario(cluster);
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);
-    scenario.nodes.forEach(
-        (host, node) -> {
-          node.answers = query -> answer(host, query);
-          node.onApplied = applied::add;
-        });
+    scenario.nodes.forEach((host, node) -> {
+      node.answers = query -> answer(host, query);
+      node.onApplied = applied::add;
+    });
     scenario.nodes.get("node2").replicas = replicas();
     scenario.nodes.get("node2").disks =
         List.of(new Answer.Disk(DISK, DISK, 1, freeAfterwards, 0, 0, true));

@@ -63,15 +63,14 @@ class EncryptedRepairTest {
 
   static Stream<Arguments> damage() {
     return Stream.of(Mode.values())
-        .flatMap(
-            mode ->
-                Stream.of(
-                        Damage.MACHINE_DOWN,
-                        Damage.DATA_EMPTIED,
-                        Damage.DISK_DEAD,
-                        Damage.DISK_FULL,
-                        Damage.VOTER_DATA_EMPTIED)
-                    .map(damage -> Arguments.of(mode, damage)));
+        .flatMap(mode ->
+            Stream.of(
+                    Damage.MACHINE_DOWN,
+                    Damage.DATA_EMPTIED,
+                    Damage.DISK_DEAD,
+                    Damage.DISK_FULL,
+                    Damage.VOTER_DATA_EMPTIED)
+                .map(damage -> Arguments.of(mode, damage)));
   }
 
   @ParameterizedTest

@@ -52,9 +52,8 @@ class FrozenAdviceTest {
               .add(first + " + " + second);
         }
       }
-      pairsByAnswer.forEach(
-          (answer, pairs) ->
-              table.append("%s: %s\n%s\n\n".formatted(command, String.join(", ", pairs), answer)));
+      pairsByAnswer.forEach((answer, pairs) ->
+          table.append("%s: %s\n%s\n\n".formatted(command, String.join(", ", pairs), answer)));
     }
     String name = "advice-%s-%s.txt".formatted(mode.name().toLowerCase(Locale.ROOT), before);
     GoldenFile.expect(

@@ -238,12 +238,11 @@ class LostQuorumFilesTest {
 
   private static void startBesideAFullDisk(DamagedCluster cluster) {
     cluster.damage("node1", Damage.DISK_FULL);
-    cluster.scenario.run(
-        context -> {
-          PlanContext hosts = new ClusterReader(context).read(Access.CHANGE);
-          context.sessionPool().allowChanges();
-          FullDisks.of(new StageControl(context), hosts).orElseThrow().startOthers(Set.of());
-        });
+    cluster.scenario.run(context -> {
+      PlanContext hosts = new ClusterReader(context).read(Access.CHANGE);
+      context.sessionPool().allowChanges();
+      FullDisks.of(new StageControl(context), hosts).orElseThrow().startOthers(Set.of());
+    });
   }
 
   @ParameterizedTest

@@ -127,11 +127,10 @@ class RecoverBetweenStagesTest {
           SimulatedHost.LOGS + "/meta.properties",
           "\ncluster.id=" + SimulatedCopies.CLUSTER_ID,
           String::concat);
-      host.files.replaceAll(
-          (path, text) ->
-              path.endsWith(Broker.PROPERTIES)
-                  ? text + "zookeeper.metadata.migration.enable=true\n"
-                  : text);
+      host.files.replaceAll((path, text) ->
+          path.endsWith(Broker.PROPERTIES)
+              ? text + "zookeeper.metadata.migration.enable=true\n"
+              : text);
     }
     return cluster;
   }
@@ -249,9 +248,8 @@ class RecoverBetweenStagesTest {
       cluster
           .host("node2")
           .files
-          .replaceAll(
-              (path, text) ->
-                  path.endsWith(ZOO_CFG) ? text.replace(":3888\n", ":3888;2181\n") : text);
+          .replaceAll((path, text) ->
+              path.endsWith(ZOO_CFG) ? text.replace(":3888\n", ":3888;2181\n") : text);
     }
     cluster.damage("node1", Damage.REINSTALLED);
     cluster.damage("node2", Damage.VOTER_DATA_EMPTIED);

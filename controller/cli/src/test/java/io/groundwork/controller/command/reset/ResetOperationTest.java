@@ -55,11 +55,10 @@ class ResetOperationTest {
     assertThat(scenario.journal.of("apply")).isEmpty();
     assertThat(scenario.events(Event.Failed.class))
         .singleElement()
-        .satisfies(
-            failed -> {
-              assertThat(failed.host()).isEqualTo("b");
-              assertThat(failed.why()).contains("it is a node of a Kubernetes cluster");
-            });
+        .satisfies(failed -> {
+          assertThat(failed.host()).isEqualTo("b");
+          assertThat(failed.why()).contains("it is a node of a Kubernetes cluster");
+        });
   }
 
   @Test

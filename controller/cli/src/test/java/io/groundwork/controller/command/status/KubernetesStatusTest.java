@@ -45,13 +45,12 @@ class KubernetesStatusTest {
 
   private List<String> networkLines(int exit) {
     RunScenario scenario = new RunScenario(cluster);
-    scenario.nodes.forEach(
-        (host, node) ->
-            node.answers =
-                query ->
-                    host.equals("w1") && ofWorker.containsKey(query.getClass())
-                        ? ofWorker.get(query.getClass())
-                        : kubernetes.answer(host, query));
+    scenario.nodes.forEach((host, node) ->
+        node.answers =
+            query ->
+                host.equals("w1") && ofWorker.containsKey(query.getClass())
+                    ? ofWorker.get(query.getClass())
+                    : kubernetes.answer(host, query));
     scenario.run(new StatusOperation(false, new RunLogs(runs)));
     List<StatusLine> lines = scenario.events(Event.ClusterStatus.class).get(0).lines();
     assertThat(scenario.exit()).as(lines.toString()).isEqualTo(exit);

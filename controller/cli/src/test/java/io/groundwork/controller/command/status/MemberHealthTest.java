@@ -47,22 +47,20 @@ class MemberHealthTest {
 
   private List<String> findings() {
     List<String> lines = new ArrayList<>();
-    scenario.run(
-        context ->
-            new MemberHealth(context, new ClusterReader(context).read(Access.STATUS))
-                .findings().values().stream()
-                    .flatMap(List::stream)
-                    .forEach(
-                        each ->
-                            lines.add(
-                                String.join(
-                                    " ",
-                                    each.level().name(),
-                                    each.host(),
-                                    each.id(),
-                                    each.seen(),
-                                    each.why(),
-                                    each.action()))));
+    scenario.run(context ->
+        new MemberHealth(context, new ClusterReader(context).read(Access.STATUS))
+            .findings().values().stream()
+                .flatMap(List::stream)
+                .forEach(each ->
+                    lines.add(
+                        String.join(
+                            " ",
+                            each.level().name(),
+                            each.host(),
+                            each.id(),
+                            each.seen(),
+                            each.why(),
+                            each.action()))));
     return lines;
   }
 
@@ -116,20 +114,18 @@ class MemberHealthTest {
     scenario
         .nodes
         .values()
-        .forEach(
-            node ->
-                node.ports =
-                    target ->
-                        target.port() == 9093 && !target.address().equals("10.77.0.11")
-                            ? new Result(Outcome.SILENT, "failed")
-                            : Result.ANSWERED);
+        .forEach(node ->
+            node.ports =
+                target ->
+                    target.port() == 9093 && !target.address().equals("10.77.0.11")
+                        ? new Result(Outcome.SILENT, "failed")
+                        : Result.ANSWERED);
 
     assertThat(findings())
         .hasSize(2)
-        .allMatch(
-            each ->
-                each.endsWith(
-                    "Run groundwork stop --only kafka-controller --limit node2,node3, then run groundwork install."));
+        .allMatch(each ->
+            each.endsWith(
+                "Run groundwork stop --only kafka-controller --limit node2,node3, then run groundwork install."));
   }
 
   @Test
@@ -215,11 +211,10 @@ class MemberHealthTest {
     scenario
         .nodes
         .values()
-        .forEach(
-            node ->
-                node.processes.put(
-                    "kafka.service",
-                    new ProcessHealth(null, null, crash, true, List.of(), false, null)));
+        .forEach(node ->
+            node.processes.put(
+                "kafka.service",
+                new ProcessHealth(null, null, crash, true, List.of(), false, null)));
     scenario.nodes.get("node2").facts.clock("1970-01-01T00:12:00Z");
 
     assertThat(findings())
@@ -264,15 +259,11 @@ class MemberHealthTest {
     brokerOfNode1(Outcome.DROPPED, "node2", "node3");
     brokerOfNode1(local, "node1");
     Findings findings = new Findings();
-    scenario.run(
-        context -> {
-          PlanContext hosts = new ClusterReader(context).read(Access.READ);
-          PreflightChecks.check(
-              hosts,
-              new GatherConditions(context, false).gatherConditions(hosts),
-              List.of(),
-              findings);
-        });
+    scenario.run(context -> {
+      PlanContext hosts = new ClusterReader(context).read(Access.READ);
+      PreflightChecks.check(
+          hosts, new GatherConditions(context, false).gatherConditions(hosts), List.of(), findings);
+    });
 
     assertThat(findings.all())
         .filteredOn(
@@ -287,12 +278,11 @@ class MemberHealthTest {
   @Test
   void theCheckOfTheMachinesSendsLargePackets() {
     scenario.nodes.get("node2").ports = target -> new Result(Outcome.LARGE_PACKETS_LOST, "");
-    scenario.run(
-        context ->
-            context.report(
-                new GatherConditions(context, false)
-                    .gatherConditions(new ClusterReader(context).read(Access.READ))
-                    .portFindings()));
+    scenario.run(context ->
+        context.report(
+            new GatherConditions(context, false)
+                .gatherConditions(new ClusterReader(context).read(Access.READ))
+                .portFindings()));
 
     assertThat(scenario.events(Event.Finding.class))
         .extracting(each -> each.host() + " " + each.id())

@@ -111,14 +111,13 @@ class StatusCommandTest {
     keeper.stopGates.add(scenario.gate("keeper", "others suffice", null, false, quorum));
     List<StatusLine> lines = new ArrayList<>();
 
-    scenario.run(
-        context -> {
-          PlanContext hosts = new ClusterReader(context).read(Access.STATUS);
-          ServiceStates services = new ServiceStates(context, hosts, List.of());
-          lines.addAll(
-              new StoppableHosts(context, hosts, services, name -> List.of("b"), () -> true)
-                  .lines(name -> true));
-        });
+    scenario.run(context -> {
+      PlanContext hosts = new ClusterReader(context).read(Access.STATUS);
+      ServiceStates services = new ServiceStates(context, hosts, List.of());
+      lines.addAll(
+          new StoppableHosts(context, hosts, services, name -> List.of("b"), () -> true)
+              .lines(name -> true));
+    });
 
     assertThat(lines)
         .extracting(line -> line.subject() + " " + line.text())
@@ -193,11 +192,10 @@ class StatusCommandTest {
     assertThat(status())
         .filteredOn(line -> line.kind() == StatusKind.AWAY)
         .singleElement()
-        .satisfies(
-            line -> {
-              assertThat(line.text()).startsWith("keeper.service waits for its disk");
-              assertThat(line.nextStep()).endsWith("-u groundwork-disk-wait@keeper.service");
-            });
+        .satisfies(line -> {
+          assertThat(line.text()).startsWith("keeper.service waits for its disk");
+          assertThat(line.nextStep()).endsWith("-u groundwork-disk-wait@keeper.service");
+        });
   }
 
   @Test
@@ -289,14 +287,12 @@ class StatusCommandTest {
     AtomicInteger asked = new AtomicInteger();
     keeper.liveChecks =
         LiveChecks.of(
-            LiveCheck.VALUES.check(
-                (nodeQueries, findings) -> {
-                  if (asked.incrementAndGet() <= times) {
-                    findings.add(
-                        MissingAnswer.finding(
-                            "a", "the values", new Answer.Failure("no", isDenied)));
-                  }
-                }));
+            LiveCheck.VALUES.check((nodeQueries, findings) -> {
+              if (asked.incrementAndGet() <= times) {
+                findings.add(
+                    MissingAnswer.finding("a", "the values", new Answer.Failure("no", isDenied)));
+              }
+            }));
 
     assertThat(status()).filteredOn(line -> line.subject().equals("no-answer")).hasSize(times - 1);
     assertThat(scenario.exit()).isEqualTo(exit);

@@ -39,14 +39,12 @@ class StatusWatchTest {
   }
 
   private Report.HostStates read(StatusWatch watch) {
-    return scenario.run(
-        run ->
-            watch.run(
-                run.withConnector(
-                    host -> {
-                      logins.add(host.name());
-                      return run.runInputs().connector().open(host);
-                    })));
+    return scenario.run(run ->
+        watch.run(
+            run.withConnector(host -> {
+              logins.add(host.name());
+              return run.runInputs().connector().open(host);
+            })));
   }
 
   @Test

@@ -188,9 +188,8 @@ class OwnedTopicsTest {
 
   @Test
   void aLowerDefaultDoesNotReachThem() {
-    cluster.kafka.topics.forEach(
-        (name, topic) ->
-            topic.own.put("cleanup.policy", name.equals("history") ? "delete" : "compact"));
+    cluster.kafka.topics.forEach((name, topic) ->
+        topic.own.put("cleanup.policy", name.equals("history") ? "delete" : "compact"));
     cluster.hosts.set("/components/kafka/properties", "{log.retention.hours: 1}");
 
     assertThat(cluster.reviewBrokers())

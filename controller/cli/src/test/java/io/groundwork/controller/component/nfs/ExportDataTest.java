@@ -83,19 +83,15 @@ class ExportDataTest {
 
     cluster.facts("storage1").data(PATH, new DirectoryState(system, content, 0));
     RunScenario first = new RunScenario(cluster);
-    first.run(
-        context -> {
-          PlanContext hosts = cluster.planContext();
-          InstalledHost server =
-              InstalledHost.listed(
-                  context.runInputs().components(),
-                  hosts,
-                  hosts.inventory().hosts().get("storage1"));
-          cluster
-              .facts("client1")
-              .file(
-                  InstalledHosts.REQUEST, new InstalledHosts(1, List.of(server)).file().content());
-        });
+    first.run(context -> {
+      PlanContext hosts = cluster.planContext();
+      InstalledHost server =
+          InstalledHost.listed(
+              context.runInputs().components(), hosts, hosts.inventory().hosts().get("storage1"));
+      cluster
+          .facts("client1")
+          .file(InstalledHosts.REQUEST, new InstalledHosts(1, List.of(server)).file().content());
+    });
     assertThat(gone()).as("with the same machine id, but without its records").hasSize(1);
     cluster
         .facts("storage1")

@@ -104,14 +104,13 @@ class NfsCommandsTest {
   private PhaseList resetPhases() {
     List<Phase> phases = new ArrayList<>();
     scenario()
-        .run(
-            context -> {
-              PhaseList install = PhaseList.of(context, cluster.planContext());
-              phases.addAll(
-                  ResetPlan.of(context, cluster.planContext(), install, install, true, List.of())
-                      .phaseList()
-                      .phases());
-            });
+        .run(context -> {
+          PhaseList install = PhaseList.of(context, cluster.planContext());
+          phases.addAll(
+              ResetPlan.of(context, cluster.planContext(), install, install, true, List.of())
+                  .phaseList()
+                  .phases());
+        });
     return new PhaseList(phases);
   }
 
@@ -163,11 +162,10 @@ class NfsCommandsTest {
     cluster.set("/hosts/client/baseline/mounts", "[{from: 'server:/srv/a', path: /mnt/a}]");
     List<Phase> phases = new ArrayList<>();
     scenario()
-        .run(
-            context ->
-                phases.addAll(
-                    PhaseList.of(context, cluster.planContext(), Set.of(host), Set.of("nfs"))
-                        .phases()));
+        .run(context ->
+            phases.addAll(
+                PhaseList.of(context, cluster.planContext(), Set.of(host), Set.of("nfs"))
+                    .phases()));
     assertThat(phases.get(phases.size() - 1).gates()).hasSize(count);
   }
 }

@@ -20,12 +20,12 @@ class ClusterReaderTest {
     PlanContextBuilder cluster =
         PlanContextBuilder.of(
             """
-        cluster: lab
-        ssh: {user: ops}
-        hosts:
-          a: {address: 10.0.0.1}
-          b: {address: b.example.com}
-        """);
+            cluster: lab
+            ssh: {user: ops}
+            hosts:
+              a: {address: 10.0.0.1}
+              b: {address: b.example.com}
+            """);
     cluster.facts("a").file("/etc/hosts", "10.0.0.2 b");
     Inventory part = cluster.inventory().filter(host -> host.name().equals("a"));
     Map<String, Facts> facts = new HashMap<>();

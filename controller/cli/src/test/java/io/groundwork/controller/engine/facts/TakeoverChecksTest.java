@@ -76,9 +76,8 @@ class TakeoverChecksTest {
     RunScenario scenario = new RunScenario(cluster);
     scenario.only = only;
     List<Finding> findings = new ArrayList<>();
-    scenario.run(
-        context ->
-            findings.addAll(new TakeoverChecks(context, cluster.planContext()).check().all()));
+    scenario.run(context ->
+        findings.addAll(new TakeoverChecks(context, cluster.planContext()).check().all()));
     return FindingText.problems(findings);
   }
 

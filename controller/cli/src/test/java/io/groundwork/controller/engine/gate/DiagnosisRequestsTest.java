@@ -21,10 +21,9 @@ class DiagnosisRequestsTest {
     List<String> paths = new ArrayList<>();
 
     new RunScenario(cluster)
-        .run(
-            context ->
-                paths.addAll(
-                    new DiagnosisRequests(context, new PhaseList(List.of())).of(broker).paths()));
+        .run(context ->
+            paths.addAll(
+                new DiagnosisRequests(context, new PhaseList(List.of())).of(broker).paths()));
 
     assertThat(paths).containsExactly("/var/lib/kafka", "/log/broker");
   }

@@ -43,9 +43,8 @@ record ConnectLiveChecks(
         LiveCheck.MEMBERS.check(
             (queries, findings) -> UnlistedWorkers.check(workers, queries, findings)),
         LiveCheck.CHANGES.check(this::checkChanges),
-        LiveCheck.DEPENDANTS.check(
-            (changes, findings) ->
-                new OmittedBrokers(planContext, workers, changes.isInRun()).check(findings)),
+        LiveCheck.DEPENDANTS.check((changes, findings) ->
+            new OmittedBrokers(planContext, workers, changes.isInRun()).check(findings)),
         LiveCheck.VALUES.check(new LoadedPlugins(workers)::compare),
         LiveCheck.WORK.check(this::checkWork),
         LiveCheck.TASKS.check(new ConnectorHealth(workers, wanted)::checkTasks),

@@ -166,12 +166,9 @@ final class ConnectValidation {
     }
     Map<String, String> names = new HashMap<>();
     new TreeMap<>(plugins)
-        .forEach(
-            (name, plugin) ->
-                settings.checkShared(
-                    plugin(name, plugin, names.putIfAbsent(plugin.archive(), name)),
-                    "plugins",
-                    name));
+        .forEach((name, plugin) ->
+            settings.checkShared(
+                plugin(name, plugin, names.putIfAbsent(plugin.archive(), name)), "plugins", name));
   }
 
   private static @Nullable Violation plugin(

@@ -196,13 +196,12 @@ public final class KafkaConnectComponent
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return Workers.of(planContext)
-        .<LiveChecks>map(
-            workers ->
-                new ConnectLiveChecks(
-                    planContext,
-                    workers,
-                    plugins(planContext, workers),
-                    wanted(planContext.inventory(), workers)))
+        .<LiveChecks>map(workers ->
+            new ConnectLiveChecks(
+                planContext,
+                workers,
+                plugins(planContext, workers),
+                wanted(planContext.inventory(), workers)))
         .orElse(LiveChecks.NONE);
   }
 
@@ -259,11 +258,10 @@ public final class KafkaConnectComponent
     boolean getsPlugins =
         planContext.hostsWith(NAME).stream()
             .map(host -> Worker.of(planContext, host))
-            .anyMatch(
-                worker ->
-                    worker.started().exists()
-                        && !PluginSet.startedNames(worker)
-                            .containsAll(worker.settings().plugins().keySet()));
+            .anyMatch(worker ->
+                worker.started().exists()
+                    && !PluginSet.startedNames(worker)
+                        .containsAll(worker.settings().plugins().keySet()));
     return lacksWorker && getsPlugins ? "all workers must take part when a plug-in is added" : null;
   }
 

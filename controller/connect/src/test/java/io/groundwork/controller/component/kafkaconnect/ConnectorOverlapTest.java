@@ -221,9 +221,8 @@ class ConnectorOverlapTest {
       hosts.reinstall("c1");
       hosts.reinstall("c2");
     }
-    cluster.mirrors.replaceAll(
-        (name, each) ->
-            each.with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 1, true)));
+    cluster.mirrors.replaceAll((name, each) ->
+        each.with(new MirrorRecord.Failover(MirrorRecord.Failover.Kind.GONE, 1, true)));
     assertThat(cluster.gatesBefore(Worker.NAME, KafkaConnector.class))
         .allMatch(Verdict.Pass.class::isInstance);
 

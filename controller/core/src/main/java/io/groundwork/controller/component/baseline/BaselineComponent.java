@@ -164,21 +164,18 @@ public final class BaselineComponent implements UsesLocalFiles {
   public LiveChecks liveChecks(PlanContext planContext) {
     return LiveChecks.of(
         LiveCheck.CHANGES.check(BaselineComponent::noteRemounts),
-        LiveCheck.DEPENDANTS.check(
-            (changes, findings) ->
-                new FirewallDependants(planContext)
-                    .check(changes.drifted(), changes.queries(), findings)),
-        LiveCheck.HOST_HEALTH.check(
-            (on, findings) -> {
-              ClockSource clock = new ClockSource(on.host(), on.queries());
-              findings.addAll(
-                  Baseline.runsChrony(on.host())
-                      ? clock.errors()
-                      : clock.unsynchronized(planContext.facts(on.host())));
-            }),
-        LiveCheck.HOST_WARNINGS.check(
-            (on, findings) ->
-                findings.addAll(new ClockSource(on.host(), on.queries()).warnings())));
+        LiveCheck.DEPENDANTS.check((changes, findings) ->
+            new FirewallDependants(planContext)
+                .check(changes.drifted(), changes.queries(), findings)),
+        LiveCheck.HOST_HEALTH.check((on, findings) -> {
+          ClockSource clock = new ClockSource(on.host(), on.queries());
+          findings.addAll(
+              Baseline.runsChrony(on.host())
+                  ? clock.errors()
+                  : clock.unsynchronized(planContext.facts(on.host())));
+        }),
+        LiveCheck.HOST_WARNINGS.check((on, findings) ->
+            findings.addAll(new ClockSource(on.host(), on.queries()).warnings())));
   }
 
   private static void noteRemounts(LiveCheck.Changes changes, Findings findings) {

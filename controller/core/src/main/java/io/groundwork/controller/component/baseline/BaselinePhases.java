@@ -128,15 +128,14 @@ final class BaselinePhases {
     BaselineSettings settings = Baseline.settings(host);
     List<Resource> work = new ArrayList<>(Baseline.modules(host, planContext.facts(host)));
     new TreeMap<>(settings.sysctl())
-        .forEach(
-            (key, value) -> {
-              if (!MachineChecklist.SYSCTL.about(key).isAcceptedBy(host)) {
-                SysctlModules.of(planContext.facts(host), key)
-                    .filter(module -> !work.contains(module))
-                    .ifPresent(work::add);
-                work.add(new Sysctl(key, value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!MachineChecklist.SYSCTL.about(key).isAcceptedBy(host)) {
+            SysctlModules.of(planContext.facts(host), key)
+                .filter(module -> !work.contains(module))
+                .ifPresent(work::add);
+            work.add(new Sysctl(key, value));
+          }
+        });
     work.addAll(KernelRepair.resources(work));
     if (settings.transparentHugepage() != BaselineSettings.HugePages.LEAVE
         && !BaselineChecklist.TRANSPARENT_HUGEPAGE.isAcceptedBy(host)) {
@@ -156,10 +155,9 @@ final class BaselinePhases {
     StringBuilder text =
         new StringBuilder("# Written by Groundwork; changes here are overwritten.\n");
     new TreeMap<>(limits)
-        .forEach(
-            (item, value) ->
-                List.of("*", "root")
-                    .forEach(who -> text.append(who + " - " + item + " " + value + "\n")));
+        .forEach((item, value) ->
+            List.of("*", "root")
+                .forEach(who -> text.append(who + " - " + item + " " + value + "\n")));
     return text.toString();
   }
 

@@ -25,10 +25,8 @@ final class BaselinePreflight {
             .anyMatch(h -> Baseline.settings(h).firewall() == BaselineSettings.Firewall.OPEN);
     planContext.inventory().hosts().values().stream()
         .filter(host -> opens && FirewallRules.isUnknown(planContext, host))
-        .forEach(
-            host ->
-                unknownAddress(
-                    new HostCheck(findings, host.name(), NetworkChecklist.FIREWALL), host));
+        .forEach(host ->
+            unknownAddress(new HostCheck(findings, host.name(), NetworkChecklist.FIREWALL), host));
     for (Host host : planContext.hostsWith(Baseline.NAME)) {
       BaselineSettings settings = Baseline.settings(host);
       Facts facts = planContext.facts(host);

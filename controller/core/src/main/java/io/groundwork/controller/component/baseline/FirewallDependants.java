@@ -55,16 +55,15 @@ record FirewallDependants(PlanContext planContext) {
   /** Returns the first port of each removed rule, unless another rule of its host opens that. */
   private static Set<Integer> closedPorts(Map<Resource, Drift> drifted) {
     Set<Integer> closed = new TreeSet<>();
-    drifted.forEach(
-        (resource, drift) -> {
-          if (resource instanceof Firewall firewall) {
-            drift.differences().stream()
-                .flatMap(each -> FIRST_TCP_PORT.matcher(each.seen()).results())
-                .map(each -> Integer.valueOf(each.group(1)))
-                .filter(port -> firewall.openings().stream().noneMatch(each -> opens(each, port)))
-                .forEach(closed::add);
-          }
-        });
+    drifted.forEach((resource, drift) -> {
+      if (resource instanceof Firewall firewall) {
+        drift.differences().stream()
+            .flatMap(each -> FIRST_TCP_PORT.matcher(each.seen()).results())
+            .map(each -> Integer.valueOf(each.group(1)))
+            .filter(port -> firewall.openings().stream().noneMatch(each -> opens(each, port)))
+            .forEach(closed::add);
+      }
+    });
     return closed;
   }
 

@@ -62,13 +62,12 @@ public final class MountStage implements LiveStages {
       return List.of();
     }
     return phase(present, run.changeableHosts()).stream()
-        .map(
-            phase ->
-                Stage.live(
-                    timing,
-                    "existing file systems are mounted, and their data is checked",
-                    phase.resourcesByHost().keySet(),
-                    () -> mount(present, phase)))
+        .map(phase ->
+            Stage.live(
+                timing,
+                "existing file systems are mounted, and their data is checked",
+                phase.resourcesByHost().keySet(),
+                () -> mount(present, phase)))
         .toList();
   }
 

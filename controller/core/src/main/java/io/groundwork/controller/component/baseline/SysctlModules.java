@@ -32,10 +32,8 @@ final class SysctlModules {
     }
     return BY_PREFIX.entrySet().stream()
         .filter(each -> key.startsWith(each.getKey()))
-        .map(
-            each ->
-                new KernelModule(
-                    each.getValue(), !facts.traits().modules().contains(each.getValue())))
+        .map(each ->
+            new KernelModule(each.getValue(), !facts.traits().modules().contains(each.getValue())))
         // A setting that exists without its module is built in.
         .filter(module -> !module.wasAbsent() || !facts.exists(Baseline.sysctlPath(key)))
         .findFirst();

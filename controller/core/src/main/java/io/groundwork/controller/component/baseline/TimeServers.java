@@ -50,9 +50,8 @@ record TimeServers(Inventory inventory, Host host) {
         servers(host).stream().filter(each -> !isNamed(host, List.of(each))).toList();
     List<String> lines = new ArrayList<>();
     // chrony starts before /etc/hosts has the names of the hosts.
-    others.forEach(
-        server ->
-            lines.add("server " + hostNamed(server).map(Host::address).orElse(server) + " iburst"));
+    others.forEach(server ->
+        lines.add("server " + hostNamed(server).map(Host::address).orElse(server) + " iburst"));
     List<Host> clients = clients();
     clients.stream()
         .flatMap(client -> FirewallRules.addresses(planContext, client).stream())

@@ -63,10 +63,8 @@ final class CanonicalName {
           .forEach(line::add);
     }
     return line.stream()
-        .filter(
-            name ->
-                name.equals(host.name())
-                    || (isFree(name) && (isKept || !HostsFile.isLocalhost(name))))
+        .filter(name ->
+            name.equals(host.name()) || (isFree(name) && (isKept || !HostsFile.isLocalhost(name))))
         .distinct()
         .toList();
   }
@@ -85,12 +83,10 @@ final class CanonicalName {
   private boolean isOfAnotherInterface() {
     return names.original().stream()
         .limit(1)
-        .anyMatch(
-            at ->
-                !IpAddresses.isSameAddress(at, host.address())
-                    && at.contains(":") == host.address().contains(":")
-                    && facts.addresses().stream()
-                        .anyMatch(own -> IpAddresses.isSameAddress(at, own)));
+        .anyMatch(at ->
+            !IpAddresses.isSameAddress(at, host.address())
+                && at.contains(":") == host.address().contains(":")
+                && facts.addresses().stream().anyMatch(own -> IpAddresses.isSameAddress(at, own)));
   }
 
   private boolean isFree(String name) {

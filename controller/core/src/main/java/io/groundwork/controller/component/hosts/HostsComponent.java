@@ -170,11 +170,9 @@ public final class HostsComponent implements Component, RebootHooks {
     Facts facts = planContext.facts().get(host.name());
     return Optional.ofNullable(written.get(host.name()))
         .filter(IpAddresses::isLiteral)
-        .filter(
-            at ->
-                facts == null
-                    || facts.addresses().stream()
-                        .anyMatch(own -> IpAddresses.isSameAddress(own, at)));
+        .filter(at ->
+            facts == null
+                || facts.addresses().stream().anyMatch(own -> IpAddresses.isSameAddress(own, at)));
   }
 
   /** Empty, because names and addresses come from the inventory's hosts. */

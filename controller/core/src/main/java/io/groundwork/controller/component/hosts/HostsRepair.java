@@ -108,9 +108,8 @@ public final class HostsRepair {
     names.entries().values().forEach(line -> line.forEach(wanted::remove));
     return LoopbackName.lines(HostsText.render(text, Map.of()))
         .filter(words -> !HostsFile.isLoopback(words.get(0)))
-        .flatMap(
-            words ->
-                words.stream().skip(1).filter(wanted::contains).map(w -> words.get(0) + "\t" + w))
+        .flatMap(words ->
+            words.stream().skip(1).filter(wanted::contains).map(w -> words.get(0) + "\t" + w))
         .distinct()
         .sorted()
         .collect(Collectors.joining("\n"));

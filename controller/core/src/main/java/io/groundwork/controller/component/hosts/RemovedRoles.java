@@ -47,10 +47,9 @@ final class RemovedRoles {
 
   private static List<UnlistedMember> needed(PlanContext planContext) {
     return UnlistedMember.all(planContext).stream()
-        .filter(
-            each ->
-                MemberComponent.ALL.stream()
-                    .noneMatch(other -> other.retires(planContext, each.host(), each.role())))
+        .filter(each ->
+            MemberComponent.ALL.stream()
+                .noneMatch(other -> other.retires(planContext, each.host(), each.role())))
         .toList();
   }
 }

@@ -58,11 +58,9 @@ public record HostJdk(
   public static Optional<ArchiveSpec> archiveSpec(Host host) {
     JdkSettings settings = host.settings(NAME, JdkSettings.class);
     return Optional.ofNullable(settings.archive())
-        .map(
-            location ->
-                new ArchiveSpec(
-                        NAME, null, location, settings.sha512(), settings.sha256(), host.name())
-                    .downloadedOn(settings.download()));
+        .map(location ->
+            new ArchiveSpec(NAME, null, location, settings.sha512(), settings.sha256(), host.name())
+                .downloadedOn(settings.download()));
   }
 
   /** Returns a text that changes when the inventory names another JDK. */

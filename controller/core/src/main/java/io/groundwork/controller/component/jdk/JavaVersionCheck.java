@@ -51,16 +51,14 @@ public final class JavaVersionCheck {
       return null;
     }
     HostJdk jdk = HostJdk.ofPackage(name, HostJdk.NAME);
-    return Findings.of(
-            found ->
-                program.check(
-                    new HostCheck(found, host.name(), ProgramChecklist.JAVA_VERSION), jdk, host))
+    return Findings.of(found ->
+            program.check(
+                new HostCheck(found, host.name(), ProgramChecklist.JAVA_VERSION), jdk, host))
         .all()
         .stream()
         .filter(each -> each.level() == Level.ERROR)
-        .map(
-            each ->
-                new Violation(each.seen() + ": " + each.why(), "name a package of Java 17 or 21"))
+        .map(each ->
+            new Violation(each.seen() + ": " + each.why(), "name a package of Java 17 or 21"))
         .findFirst()
         .orElse(null);
   }

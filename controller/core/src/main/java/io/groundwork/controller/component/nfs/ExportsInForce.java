@@ -53,24 +53,19 @@ record ExportsInForce(ExportTables tables, NodeQueries nodeQueries, Findings fin
     String host = tables.host().name();
     tables
         .byHand()
-        .forEach(
-            (file, entries) ->
-                entries.stream()
-                    .map(Entry::path)
-                    .distinct()
-                    .filter(
-                        path ->
-                            nodeQueries
-                                .ask(
-                                    host,
-                                    new NodeQuery.Output(List.of("test", "-e", path), QUERY_MILLIS))
-                                .isFailed())
-                    .forEach(
-                        path ->
-                            new HostCheck(findings, host, NfsChecklist.EXPORTS_BY_HAND)
-                                .warning(
-                                    file + " exports " + path + ", which does not exist",
-                                    "exportfs fails on that line, which can keep an older server from starting",
-                                    "Remove the line from that file, or bring the directory back.")));
+        .forEach((file, entries) ->
+            entries.stream()
+                .map(Entry::path)
+                .distinct()
+                .filter(path ->
+                    nodeQueries
+                        .ask(host, new NodeQuery.Output(List.of("test", "-e", path), QUERY_MILLIS))
+                        .isFailed())
+                .forEach(path ->
+                    new HostCheck(findings, host, NfsChecklist.EXPORTS_BY_HAND)
+                        .warning(
+                            file + " exports " + path + ", which does not exist",
+                            "exportfs fails on that line, which can keep an older server from starting",
+                            "Remove the line from that file, or bring the directory back.")));
   }
 }

@@ -54,16 +54,14 @@ final class MountValidation {
    */
   private static String exportHint(Host server, String path) {
     return NfsHosts.exports(server).stream()
-        .filter(
-            export ->
-                export.clients().values().stream()
-                    .flatMap(List::stream)
-                    .anyMatch(option -> option.matches("fsid=(0|root)")))
+        .filter(export ->
+            export.clients().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(option -> option.matches("fsid=(0|root)")))
         .findFirst()
-        .map(
-            root ->
-                "from takes the whole path on the server: for %s below the export with fsid=0, write \"%s:%s\""
-                    .formatted(path, server.name(), root.path() + (path.equals("/") ? "" : path)))
+        .map(root ->
+            "from takes the whole path on the server: for %s below the export with fsid=0, write \"%s:%s\""
+                .formatted(path, server.name(), root.path() + (path.equals("/") ? "" : path)))
         .orElse(
             "add it to nfs.exports; for an export made by hand, name the server by its address");
   }

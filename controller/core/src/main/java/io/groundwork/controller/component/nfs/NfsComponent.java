@@ -88,10 +88,9 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
     }
     List<Host> clients =
         inventory.with(NfsHosts.NAME).stream()
-            .filter(
-                h ->
-                    exports.stream().anyMatch(e -> !NfsHosts.options(e, h).isEmpty())
-                        || LastingMount.of(inventory, h).stream().anyMatch(m -> m.isFrom(host)))
+            .filter(h ->
+                exports.stream().anyMatch(e -> !NfsHosts.options(e, h).isEmpty())
+                    || LastingMount.of(inventory, h).stream().anyMatch(m -> m.isFrom(host)))
             .toList();
     List<String> networks =
         exports.stream()
@@ -144,23 +143,18 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
     return LiveChecks.of(
         LiveCheck.EDITS.check((queries, findings) -> checkEdits(planContext, queries, findings)),
         LiveCheck.CHANGES.check(NfsComponent::noteRestart),
-        LiveCheck.READINESS.check(
-            (queries, findings) ->
-                servers(planContext)
-                    .forEach(tables -> new ExportsInForce(tables, queries, findings).check())),
-        LiveCheck.HOST_WARNINGS.check(
-            (on, findings) ->
-                new MountPhase(planContext)
-                    .mounts(on.host())
-                    .forEach(
-                        mount -> {
-                          ClientMounts.checkConnections(mount, on.queries(), findings);
-                          new MountAccess(mount, on.queries(), findings)
-                              .checkInstalled(planContext);
-                        })),
-        LiveCheck.HOST_HEALTH.check(
-            (on, findings) ->
-                findings.addAll(ClientMounts.check(planContext, on.host(), on.queries()))));
+        LiveCheck.READINESS.check((queries, findings) ->
+            servers(planContext)
+                .forEach(tables -> new ExportsInForce(tables, queries, findings).check())),
+        LiveCheck.HOST_WARNINGS.check((on, findings) ->
+            new MountPhase(planContext)
+                .mounts(on.host())
+                .forEach(mount -> {
+                  ClientMounts.checkConnections(mount, on.queries(), findings);
+                  new MountAccess(mount, on.queries(), findings).checkInstalled(planContext);
+                })),
+        LiveCheck.HOST_HEALTH.check((on, findings) ->
+            findings.addAll(ClientMounts.check(planContext, on.host(), on.queries()))));
   }
 
   private void checkEdits(PlanContext planContext, NodeQueries nodeQueries, Findings findings) {
@@ -227,10 +221,9 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
 
   private static List<ExportTables> servers(PlanContext planContext) {
     return planContext.hostsWith(NfsHosts.NAME).stream()
-        .filter(
-            host ->
-                !NfsHosts.exports(host).isEmpty()
-                    && NfsKernelSupport.serves(host, planContext.facts(host)))
+        .filter(host ->
+            !NfsHosts.exports(host).isEmpty()
+                && NfsKernelSupport.serves(host, planContext.facts(host)))
         .map(host -> ExportTables.of(planContext, host))
         .toList();
   }

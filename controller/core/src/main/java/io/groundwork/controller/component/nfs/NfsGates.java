@@ -40,9 +40,8 @@ final class NfsGates {
         for (Host client : planContext.hostsWith(NfsHosts.NAME)) {
           Optional<NfsRoute> route = NfsRoute.to(planContext, client, server, export);
           route
-              .filter(
-                  found ->
-                      routes.stream().noneMatch(each -> each.client().name().equals(client.name())))
+              .filter(found ->
+                  routes.stream().noneMatch(each -> each.client().name().equals(client.name())))
               .ifPresent(routes::add);
           if (route.isPresent() && NfsKernelSupport.mounts(client, planContext.facts(client))) {
             mounts.addAll(mounts(route.get(), export));

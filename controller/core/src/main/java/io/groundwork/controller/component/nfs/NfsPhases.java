@@ -72,22 +72,20 @@ final class NfsPhases {
     return NfsHosts.mounts(planContext.inventory(), host)
         || NfsHosts.servers(planContext.inventory()).stream()
             .filter(server -> planContext.facts().containsKey(server.name()))
-            .anyMatch(
-                server ->
-                    NfsHosts.exports(server).stream()
-                        .anyMatch(
-                            export -> NfsRoute.to(planContext, host, server, export).isPresent()));
+            .anyMatch(server ->
+                NfsHosts.exports(server).stream()
+                    .anyMatch(
+                        export -> NfsRoute.to(planContext, host, server, export).isPresent()));
   }
 
   /** Returns the system's directories, and the server if the operator has exports of their own. */
   List<Resource> keptByReset(Host host) {
     ExportTables tables = ExportTables.of(planContext, host);
     List<Resource> kept = new ArrayList<>(directories(host));
-    kept.removeIf(
-        each ->
-            each instanceof Directory directory
-                && !ExportPath.isSharedWithSystem(directory.path())
-                && !ExportPath.isSharedWithSystem(tables.realPath(directory.path())));
+    kept.removeIf(each ->
+        each instanceof Directory directory
+            && !ExportPath.isSharedWithSystem(directory.path())
+            && !ExportPath.isSharedWithSystem(tables.realPath(directory.path())));
     if (!NfsHosts.exports(host).isEmpty() && !tables.byHand().isEmpty()) {
       kept.add(NfsPackages.server(tables.facts()));
       kept.add(NfsVersions.service(host, tables.facts()));
@@ -103,22 +101,20 @@ final class NfsPhases {
   /** The configuration files for this differ between distributions, and are the operator's. */
   private List<Resource> threadsAtStart(Host host) {
     return threads(host)
-        .map(
-            count ->
-                List.<Resource>of(
-                    NfsVersions.dropIns(NfsHosts.UNIT),
-                    new Unit(
-                        THREADS,
-                        NfsVersions.MARK
-                            + "[Service]\nExecStartPost=/usr/sbin/rpc.nfsd "
-                            + count
-                            + "\n")))
-        .or(
-            () ->
-                planContext
-                    .facts(host)
-                    .smallText(THREADS_DROP_IN)
-                    .map(text -> List.of(new File.Reverted(THREADS_DROP_IN, text))))
+        .map(count ->
+            List.<Resource>of(
+                NfsVersions.dropIns(NfsHosts.UNIT),
+                new Unit(
+                    THREADS,
+                    NfsVersions.MARK
+                        + "[Service]\nExecStartPost=/usr/sbin/rpc.nfsd "
+                        + count
+                        + "\n")))
+        .or(() ->
+            planContext
+                .facts(host)
+                .smallText(THREADS_DROP_IN)
+                .map(text -> List.of(new File.Reverted(THREADS_DROP_IN, text))))
         .orElse(List.of());
   }
 
@@ -188,10 +184,8 @@ final class NfsPhases {
     List<Export> exports = new ArrayList<>();
     for (ExportSetting one : NfsHosts.exports(host)) {
       one.clients()
-          .forEach(
-              (c, options) ->
-                  exports.add(
-                      new Export(one.path(), c, withMountPoint(host, one.path(), options))));
+          .forEach((c, options) ->
+              exports.add(new Export(one.path(), c, withMountPoint(host, one.path(), options))));
     }
     if (exports.isEmpty()) {
       boolean left = planContext.facts(host).exists(Exports.PATH);
@@ -220,11 +214,10 @@ final class NfsPhases {
     Optional<String> present =
         PathFileSystem.findMount(facts, path)
             .filter(mount -> !mount.path().equals("/"))
-            .filter(
-                mount ->
-                    PathFileSystem.findMount(facts, mount.path().replaceFirst("/[^/]*$", ""))
-                        .filter(parent -> parent.source().equals(mount.source()))
-                        .isEmpty())
+            .filter(mount ->
+                PathFileSystem.findMount(facts, mount.path().replaceFirst("/[^/]*$", ""))
+                    .filter(parent -> parent.source().equals(mount.source()))
+                    .isEmpty())
             .map(Facts.Mount::path);
     return Stream.concat(present.stream(), DataDisks.mountsContaining(host, List.of(path)).stream())
         .max(Comparator.comparingInt(String::length));

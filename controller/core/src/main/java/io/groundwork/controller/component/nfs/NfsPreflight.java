@@ -127,10 +127,9 @@ final class NfsPreflight {
             .flatMap(client -> NfsRoute.to(planContext, client, server, export).stream())
             .toList();
     List<String> roots =
-        tables.roots(
-            client ->
-                export.clients().containsKey(client.text())
-                    || routes.stream().anyMatch(route -> route.isFrom(client)));
+        tables.roots(client ->
+            export.clients().containsKey(client.text())
+                || routes.stream().anyMatch(route -> route.isFrom(client)));
     String real = tables.realPath(export.path());
     if (!roots.isEmpty() && roots.stream().noneMatch(root -> PathFileSystem.isWithin(real, root))) {
       new HostCheck(findings, server.name(), NfsChecklist.EXPORT_ROOT)
@@ -211,11 +210,10 @@ final class NfsPreflight {
     boolean areKnown =
         mount.exports(server).stream()
             .flatMap(export -> export.clients().keySet().stream())
-            .allMatch(
-                each ->
-                    each.contains("/")
-                        || IpAddresses.isLiteral(each)
-                        || planContext.inventory().hosts().containsKey(each));
+            .allMatch(each ->
+                each.contains("/")
+                    || IpAddresses.isLiteral(each)
+                    || planContext.inventory().hosts().containsKey(each));
     if (areKnown && mount.route(planContext, server).isEmpty()) {
       new HostCheck(findings, client, NfsChecklist.MOUNT_SOURCE)
           .error(
@@ -281,16 +279,15 @@ final class NfsPreflight {
     List<String> writers = new ArrayList<>();
     export
         .clients()
-        .forEach(
-            (client, options) -> {
-              if (options.contains("rw") && new ClientPattern(client).isEverybody()) {
-                writers.add("every machine");
-              } else if (options.contains("rw")
-                  && options.stream()
-                      .anyMatch(each -> each.matches("no_root_squash|anon[ug]id=-?0+"))) {
-                writers.add("root on " + client);
-              }
-            });
+        .forEach((client, options) -> {
+          if (options.contains("rw") && new ClientPattern(client).isEverybody()) {
+            writers.add("every machine");
+          } else if (options.contains("rw")
+              && options.stream()
+                  .anyMatch(each -> each.matches("no_root_squash|anon[ug]id=-?0+"))) {
+            writers.add("root on " + client);
+          }
+        });
     if (!writers.isEmpty()
         && Stream.of(export.path(), PathFileSystem.withoutLinks(facts, export.path()))
             .anyMatch(ExportPath::isSharedWithSystem)) {
@@ -310,18 +307,16 @@ final class NfsPreflight {
     List<String> wanted = tables.wanted().stream().map(Entry::path).toList();
     tables
         .byHand()
-        .forEach(
-            (file, entries) ->
-                entries.stream()
-                    .map(Entry::path)
-                    .distinct()
-                    .filter(path -> wanted.contains(tables.realPath(path)))
-                    .forEach(
-                        path ->
-                            new HostCheck(findings, host.name(), NfsChecklist.EXPORTS_BY_HAND)
-                                .error(
-                                    file + " already exports " + path,
-                                    "two entries for one path conflict, and Groundwork does not change that file",
-                                    "Remove the export from that file, or from the inventory.")));
+        .forEach((file, entries) ->
+            entries.stream()
+                .map(Entry::path)
+                .distinct()
+                .filter(path -> wanted.contains(tables.realPath(path)))
+                .forEach(path ->
+                    new HostCheck(findings, host.name(), NfsChecklist.EXPORTS_BY_HAND)
+                        .error(
+                            file + " already exports " + path,
+                            "two entries for one path conflict, and Groundwork does not change that file",
+                            "Remove the export from that file, or from the inventory.")));
   }
 }

@@ -69,24 +69,20 @@ public record NfsServer(PlanContext planContext, Host host) {
     List<ClientMount> mounts = new ArrayList<>();
     planContext
         .facts()
-        .forEach(
-            (client, facts) -> {
-              for (Facts.Mount mount : facts.mounts()) {
-                int colon = mount.source().indexOf(":/");
-                if (mount.type().startsWith("nfs")
-                    && colon > 0
-                    && (isCalled(mount.source().substring(0, colon))
-                        || facts().addresses().stream()
-                            .anyMatch(each -> mount.options().contains("addr=" + each)))) {
-                  mounts.add(
-                      new ClientMount(
-                          client,
-                          mount.path(),
-                          mount.source().substring(colon + 1),
-                          mount.options()));
-                }
-              }
-            });
+        .forEach((client, facts) -> {
+          for (Facts.Mount mount : facts.mounts()) {
+            int colon = mount.source().indexOf(":/");
+            if (mount.type().startsWith("nfs")
+                && colon > 0
+                && (isCalled(mount.source().substring(0, colon))
+                    || facts().addresses().stream()
+                        .anyMatch(each -> mount.options().contains("addr=" + each)))) {
+              mounts.add(
+                  new ClientMount(
+                      client, mount.path(), mount.source().substring(colon + 1), mount.options()));
+            }
+          }
+        });
     return mounts;
   }
 

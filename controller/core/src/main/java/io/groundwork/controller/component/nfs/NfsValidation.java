@@ -118,11 +118,10 @@ final class NfsValidation {
         .filter(Objects::nonNull)
         .filter(n -> !n.matches("[0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?"))
         .findFirst()
-        .map(
-            n ->
-                new Violation(
-                    export.path() + ": '" + n + "' is not a valid user or group",
-                    "expected a name or a number"))
+        .map(n ->
+            new Violation(
+                export.path() + ": '" + n + "' is not a valid user or group",
+                "expected a name or a number"))
         .orElse(null);
   }
 
@@ -169,14 +168,13 @@ final class NfsValidation {
           pattern
               .network()
               .filter(network -> !client.startsWith(network.firstAddress()) && told.add(client))
-              .ifPresent(
-                  network ->
-                      problems.warning(
-                          client + " stands for the whole network " + network,
-                          "write that, or the address alone for one host",
-                          "components",
-                          NfsHosts.NAME,
-                          EXPORTS));
+              .ifPresent(network ->
+                  problems.warning(
+                      client + " stands for the whole network " + network,
+                      "write that, or the address alone for one host",
+                      "components",
+                      NfsHosts.NAME,
+                      EXPORTS));
           if (pattern.isEverybody() && told.add(export.path())) {
             problems.warning(
                 export.path()

@@ -19,15 +19,11 @@ public record VolumePaths(PlanContext planContext, List<Host> nodes, Findings fi
         .map(route -> tables.mountPath(path, 4, route::isFrom))
         .filter(served -> !served.equals(path))
         .findFirst()
-        .ifPresent(
-            served ->
-                new HostCheck(findings, server.name(), NfsChecklist.VOLUME_PATH)
-                    .warning(
-                        "a volume has the path "
-                            + path
-                            + ", but NFS version 4 serves it as "
-                            + served,
-                        "pods cannot mount the volume with version 4",
-                        "Set nfs.versions to [3, 4]. For a new volume, you can instead export a path without a link, and without fsid=0 on or above it."));
+        .ifPresent(served ->
+            new HostCheck(findings, server.name(), NfsChecklist.VOLUME_PATH)
+                .warning(
+                    "a volume has the path " + path + ", but NFS version 4 serves it as " + served,
+                    "pods cannot mount the volume with version 4",
+                    "Set nfs.versions to [3, 4]. For a new volume, you can instead export a path without a link, and without fsid=0 on or above it."));
   }
 }

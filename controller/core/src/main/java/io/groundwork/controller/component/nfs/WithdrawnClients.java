@@ -41,11 +41,9 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
     HostCheck check = new HostCheck(findings, server.host().name(), NfsChecklist.EXPORT_WITHDRAWN);
     List<String> lost =
         before.clients().keySet().stream()
-            .filter(
-                client ->
-                    !after.clients().containsKey(client)
-                        && after.clients().keySet().stream()
-                            .noneMatch(each -> includes(each, client)))
+            .filter(client ->
+                !after.clients().containsKey(client)
+                    && after.clients().keySet().stream().noneMatch(each -> includes(each, client)))
             .toList();
     if (!lost.isEmpty()) {
       check.warning(
@@ -111,11 +109,8 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
         .filter(each -> each.startsWith(name + "="))
         .flatMap(each -> Stream.of(each.substring(name.length() + 1).split(":", -1)))
         .map(each -> each.equals("root") ? "0" : each)
-        .map(
-            each ->
-                each.matches("0x\\p{XDigit}{1,8}|0[0-7]{1,9}")
-                    ? Long.decode(each).toString()
-                    : each)
+        .map(each ->
+            each.matches("0x\\p{XDigit}{1,8}|0[0-7]{1,9}") ? Long.decode(each).toString() : each)
         .toList();
   }
 
@@ -133,24 +128,22 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
             .anyMatch(address -> pattern.rank(address, List.of(former)) > 0)
         || new ClientPattern(former)
             .network()
-            .flatMap(
-                inner ->
-                    pattern
-                        .network()
-                        .filter(outer -> outer.prefix() <= inner.prefix() && outer.overlaps(inner)))
+            .flatMap(inner ->
+                pattern
+                    .network()
+                    .filter(outer -> outer.prefix() <= inner.prefix() && outer.overlaps(inner)))
             .isPresent();
   }
 
   /** Of nested exports, the innermost serves a mount. */
   private boolean isOf(ClientMount mount, ExportSetting export) {
     return NfsHosts.exports(server.host()).stream()
-        .filter(
-            each ->
-                Stream.of(
-                        each.path(),
-                        tables.realPath(each.path()),
-                        tables.mountPath(each.path(), null, client -> true))
-                    .anyMatch(path -> PathFileSystem.isWithin(mount.export(), path)))
+        .filter(each ->
+            Stream.of(
+                    each.path(),
+                    tables.realPath(each.path()),
+                    tables.mountPath(each.path(), null, client -> true))
+                .anyMatch(path -> PathFileSystem.isWithin(mount.export(), path)))
         .max(Comparator.comparingInt(each -> each.path().length()))
         .equals(Optional.of(export));
   }
@@ -163,12 +156,11 @@ record WithdrawnClients(NfsServer server, ExportTables tables, ActiveExports act
     String from =
         mount
             .option("clientaddr")
-            .or(
-                () ->
-                    NfsRoute.all(server.planContext(), client, server.host()).stream()
-                        .filter(each -> each.serverAddress().equals(to))
-                        .map(NfsRoute::clientAddress)
-                        .findFirst())
+            .or(() ->
+                NfsRoute.all(server.planContext(), client, server.host()).stream()
+                    .filter(each -> each.serverAddress().equals(to))
+                    .map(NfsRoute::clientAddress)
+                    .findFirst())
             .orElse(client.address());
     return new NfsRoute(client, from, server.host(), to);
   }

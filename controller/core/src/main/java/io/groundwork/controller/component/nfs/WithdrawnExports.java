@@ -59,9 +59,8 @@ final class WithdrawnExports {
       for (String path : paths) {
         Stream<String> claimed =
             claims.stream()
-                .filter(
-                    claim ->
-                        server.isCalled(claim.server()) && isWithdrawn(host, claim.path(), path))
+                .filter(claim ->
+                    server.isCalled(claim.server()) && isWithdrawn(host, claim.path(), path))
                 .map(claim -> "the claim " + claim.name());
         // Pods keep running without an API server, also in a cluster that the inventory lacks.
         Stream<String> mounted =
@@ -70,14 +69,13 @@ final class WithdrawnExports {
                 .map(NfsServer.ClientMount::toString);
         Stream.concat(claimed, mounted)
             .findFirst()
-            .ifPresent(
-                user ->
-                    findings.add(
-                        RollingRestartPolicy.missingData(
-                            host.name(),
-                            path + " would no longer be exported, but it is the volume of " + user,
-                            "its pod would lose access to its data",
-                            "Put the export back. To give it up, first delete the pod, its claim and its volume with kubectl.")));
+            .ifPresent(user ->
+                findings.add(
+                    RollingRestartPolicy.missingData(
+                        host.name(),
+                        path + " would no longer be exported, but it is the volume of " + user,
+                        "its pod would lose access to its data",
+                        "Put the export back. To give it up, first delete the pod, its claim and its volume with kubectl.")));
       }
     }
   }

@@ -90,12 +90,11 @@ final class EarlyEntries {
   List<LateFile> lateFiles() {
     return late()
         .filter(entry -> entry.content().file() != null || entry.content().command() != null)
-        .flatMap(
-            entry ->
-                NamedPaths.createdBy(main(entry))
-                    .filter(named::contains)
-                    .map(path -> new LateFile(path, awaitedCommand(entry).orElse(entry)))
-                    .stream())
+        .flatMap(entry ->
+            NamedPaths.createdBy(main(entry))
+                .filter(named::contains)
+                .map(path -> new LateFile(path, awaitedCommand(entry).orElse(entry)))
+                .stream())
         .toList();
   }
 
@@ -108,9 +107,8 @@ final class EarlyEntries {
     }
     if (resource instanceof Packages) {
       return early.stream()
-          .anyMatch(
-              each ->
-                  foreignOwners(each).findAny().isPresent() && above(each).anyMatch(entry::equals));
+          .anyMatch(each ->
+              foreignOwners(each).findAny().isPresent() && above(each).anyMatch(entry::equals));
     }
     if (!(resource instanceof File
         || resource instanceof Archive
@@ -132,10 +130,9 @@ final class EarlyEntries {
   private Optional<PlayEntry> awaitedCommand(PlayEntry entry) {
     return above(entry)
         .filter(each -> main(each) instanceof ConditionalCommand && !early.contains(each))
-        .filter(
-            each ->
-                isWithin(entry, NamedPaths.inCondition(main(each)))
-                    || foreignOwners(entry).anyMatch(name -> mentions(each, name)))
+        .filter(each ->
+            isWithin(entry, NamedPaths.inCondition(main(each)))
+                || foreignOwners(entry).anyMatch(name -> mentions(each, name)))
         .findFirst();
   }
 

@@ -138,18 +138,16 @@ public final class PlaybookComponent implements UsesLocalFiles {
       Map<String, Managed> others = managed.getOrDefault(host.name(), Map.of());
       HostCheck check = new HostCheck(findings, host.name(), ProgramChecklist.PLAYBOOK);
       resources(planContext, host)
-          .forEach(
-              (entry, own) ->
-                  own.forEach(
-                      resource -> {
-                        Managed other = others.get(ResourcePlaces.of(resource));
-                        if (other != null && !other.resource().equals(resource)) {
-                          refuse(check, entry, resource, other);
-                        }
-                        others.values().stream()
-                            .filter(o -> o.contains(resource))
-                            .forEach(o -> refuse(check, entry, resource, o));
-                      }));
+          .forEach((entry, own) ->
+              own.forEach(resource -> {
+                Managed other = others.get(ResourcePlaces.of(resource));
+                if (other != null && !other.resource().equals(resource)) {
+                  refuse(check, entry, resource, other);
+                }
+                others.values().stream()
+                    .filter(o -> o.contains(resource))
+                    .forEach(o -> refuse(check, entry, resource, o));
+              }));
       for (EarlyEntries.LateFile late : earlyEntries(planContext, host).lateFiles()) {
         if (planContext.facts(host).answer(new FactRequest.FileReadable(late.path()))
             instanceof FactAnswer.Absent) {
@@ -180,14 +178,11 @@ public final class PlaybookComponent implements UsesLocalFiles {
       for (Phase phase : phases(component, planContext)) {
         phase
             .resourcesByHost()
-            .forEach(
-                (host, resources) ->
-                    resources.forEach(
-                        resource ->
-                            managed
-                                .computeIfAbsent(host, h -> new LinkedHashMap<>())
-                                .putIfAbsent(
-                                    ResourcePlaces.of(resource), new Managed(name, resource))));
+            .forEach((host, resources) ->
+                resources.forEach(resource ->
+                    managed
+                        .computeIfAbsent(host, h -> new LinkedHashMap<>())
+                        .putIfAbsent(ResourcePlaces.of(resource), new Managed(name, resource))));
       }
     }
     return managed;
@@ -240,9 +235,8 @@ public final class PlaybookComponent implements UsesLocalFiles {
         .check(Prerequisites.of(inOrder(planContext, host).toList()).packages());
     found
         .all()
-        .forEach(
-            each ->
-                findings.add(each.level() == Level.ERROR ? each.withLevel(Level.WARNING) : each));
+        .forEach(each ->
+            findings.add(each.level() == Level.ERROR ? each.withLevel(Level.WARNING) : each));
   }
 
   private Stream<Resource> inOrder(PlanContext planContext, Host host) {
@@ -278,11 +272,10 @@ public final class PlaybookComponent implements UsesLocalFiles {
       }
     }
     List<Phase> phases = new ArrayList<>();
-    plays.forEach(
-        (play, byHost) -> {
-          phases.add(phase(play, byHost, EarlyEntries::first).precedingServices());
-          phases.add(phase(play, byHost, EarlyEntries::last));
-        });
+    plays.forEach((play, byHost) -> {
+      phases.add(phase(play, byHost, EarlyEntries::first).precedingServices());
+      phases.add(phase(play, byHost, EarlyEntries::last));
+    });
     phases.add(kernelRepair(planContext));
     phases.removeIf(phase -> phase.resourcesByHost().isEmpty());
     return phases;
@@ -310,12 +303,11 @@ public final class PlaybookComponent implements UsesLocalFiles {
 
   private static List<Gate> gates(Map<String, List<Resource>> resources) {
     List<Gate> gates = new ArrayList<>();
-    resources.forEach(
-        (host, own) ->
-            own.stream()
-                .filter(Service.class::isInstance)
-                .map(service -> new UnitRunning(host, ((Service) service).unit()))
-                .forEach(gates::add));
+    resources.forEach((host, own) ->
+        own.stream()
+            .filter(Service.class::isInstance)
+            .map(service -> new UnitRunning(host, ((Service) service).unit()))
+            .forEach(gates::add));
     return gates;
   }
 }

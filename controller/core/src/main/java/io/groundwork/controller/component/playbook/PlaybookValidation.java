@@ -61,11 +61,10 @@ final class PlaybookValidation {
         .map(file -> PlaybookFiles.resolve(playbooks.inventory(), file))
         .filter(file -> !Files.isRegularFile(file))
         .findFirst()
-        .map(
-            file ->
-                new Violation(
-                    "the playbook " + file + " does not exist",
-                    "create it, or correct the path, which is relative to the inventory"))
+        .map(file ->
+            new Violation(
+                "the playbook " + file + " does not exist",
+                "create it, or correct the path, which is relative to the inventory"))
         .orElse(null);
   }
 
@@ -93,20 +92,19 @@ final class PlaybookValidation {
   @SuppressWarnings("ReferenceEquality") // Two entries may be written alike.
   private void checkDuplicates(Map<PlayEntry, List<Resource>> resources) {
     Map<String, PlayEntry> owners = new HashMap<>();
-    resources.forEach(
-        (entry, own) -> {
-          for (String place : ResourcePlaces.of(own)) {
-            PlayEntry first = owners.putIfAbsent(place, entry);
-            if (first != null && first != entry) {
-              found.add(
-                  HostResources.problem(
-                      entry.file(),
-                      entry.location(),
-                      place + " is already defined at " + first.place(),
-                      "remove one of the two, or give their plays different hosts"));
-            }
-          }
-        });
+    resources.forEach((entry, own) -> {
+      for (String place : ResourcePlaces.of(own)) {
+        PlayEntry first = owners.putIfAbsent(place, entry);
+        if (first != null && first != entry) {
+          found.add(
+              HostResources.problem(
+                  entry.file(),
+                  entry.location(),
+                  place + " is already defined at " + first.place(),
+                  "remove one of the two, or give their plays different hosts"));
+        }
+      }
+    });
   }
 
   /** Checks an entry's tarball. Returns a stand-in, because it is read only when it is needed. */
@@ -134,10 +132,8 @@ final class PlaybookValidation {
       violations.add(
           new Violation("no digest of " + UrlLogin.hide(archive.source()), "set sha512 or sha256"));
     }
-    violations.forEach(
-        v ->
-            found.add(
-                HostResources.problem(entry.file(), entry.location(), v.message(), v.hint())));
+    violations.forEach(v ->
+        found.add(HostResources.problem(entry.file(), entry.location(), v.message(), v.hint())));
     return new ArchiveFile("", "sha256", "", 0, 0, "", Map.of());
   }
 }

@@ -73,14 +73,13 @@ record PlaybookVariables(Inventory inventory, Map<String, String> values) {
    */
   String fill(String text, ObjIntConsumer<String> unknown) {
     Matcher references = REFERENCE.matcher(text);
-    return references.replaceAll(
-        reference -> {
-          String value = value(reference.group(1));
-          if (value == null) {
-            unknown.accept(reference.group(1), reference.start());
-          }
-          return Matcher.quoteReplacement(String.valueOf(value));
-        });
+    return references.replaceAll(reference -> {
+      String value = value(reference.group(1));
+      if (value == null) {
+        unknown.accept(reference.group(1), reference.start());
+      }
+      return Matcher.quoteReplacement(String.valueOf(value));
+    });
   }
 
   private @Nullable String value(String name) {

@@ -114,12 +114,11 @@ final class GateDependencies {
     }
     List<CompletableFuture<Void>> members = new ArrayList<>();
     waitingHosts.forEach(host -> members.add(of(ready, host)));
-    own.forEach(
-        (host, asked) -> {
-          CompletableFuture<Void> open = after(of(ready, host), asked);
-          before.put(host, all(List.of(of(before, host), open)));
-          members.add(open);
-        });
+    own.forEach((host, asked) -> {
+      CompletableFuture<Void> open = after(of(ready, host), asked);
+      before.put(host, all(List.of(of(before, host), open)));
+      members.add(open);
+    });
     if (!shared.isEmpty()) {
       CompletableFuture<Void> open = after(all(members), shared);
       waitingHosts.forEach(host -> before.put(host, all(List.of(of(before, host), open))));

@@ -64,12 +64,11 @@ final class HostSchedule {
 
   private void runAhead() {
     try {
-      aheadPhases.forEach(
-          (hostPhase, end) -> {
-            resourceApplier.apply(hostPhase);
-            end.complete(null);
-            gateSchedule.completion(hostPhase.index(), host).complete(null);
-          });
+      aheadPhases.forEach((hostPhase, end) -> {
+        resourceApplier.apply(hostPhase);
+        end.complete(null);
+        gateSchedule.completion(hostPhase.index(), host).complete(null);
+      });
     } catch (RuntimeException e) {
       halt(e);
       aheadPhases.values().forEach(end -> end.completeExceptionally(e));
@@ -108,14 +107,13 @@ final class HostSchedule {
     String title = hostPhase.phase().title();
     resourceApplier.measure(
         hostPhase, Kind.WAIT, "for the gates before: " + title, () -> HostExecutor.join(clear));
-    aheadPhases.forEach(
-        (before, end) -> {
-          if (before.index() < hostPhase.index()
-              && before.phase().component().equals(hostPhase.phase().component())) {
-            String what = "for: " + before.phase().title();
-            resourceApplier.measure(hostPhase, Kind.WAIT, what, () -> HostExecutor.join(end));
-          }
-        });
+    aheadPhases.forEach((before, end) -> {
+      if (before.index() < hostPhase.index()
+          && before.phase().component().equals(hostPhase.phase().component())) {
+        String what = "for: " + before.phase().title();
+        resourceApplier.measure(hostPhase, Kind.WAIT, what, () -> HostExecutor.join(end));
+      }
+    });
     cancellation.throwIfCancelled();
   }
 

@@ -47,18 +47,17 @@ public record PendingStages(RunContext context, PlanContext planContext) {
   List<Entry> all() {
     List<Entry> all = new ArrayList<>();
     clusters()
-        .forEach(
-            (name, component) -> {
-              List<Stage> own = component.stages(planContext);
-              if (isSelected(name)
-                  || own.stream()
-                      .flatMap(stage -> stage.phases().stream())
-                      .anyMatch(phase -> isSelected(phase.component()))) {
-                own.stream()
-                    .filter(stage -> concernsRun(name, stage))
-                    .forEach(stage -> all.add(new Entry(name, stage)));
-              }
-            });
+        .forEach((name, component) -> {
+          List<Stage> own = component.stages(planContext);
+          if (isSelected(name)
+              || own.stream()
+                  .flatMap(stage -> stage.phases().stream())
+                  .anyMatch(phase -> isSelected(phase.component()))) {
+            own.stream()
+                .filter(stage -> concernsRun(name, stage))
+                .forEach(stage -> all.add(new Entry(name, stage)));
+          }
+        });
     return all;
   }
 
@@ -84,10 +83,8 @@ public record PendingStages(RunContext context, PlanContext planContext) {
   public Map<String, String> outlooks() {
     Map<String, String> outlooks = new LinkedHashMap<>();
     clusters()
-        .forEach(
-            (name, component) ->
-                outlooks.put(
-                    name, isSelected(name) ? component.migrationOutlook(planContext) : null));
+        .forEach((name, component) ->
+            outlooks.put(name, isSelected(name) ? component.migrationOutlook(planContext) : null));
     outlooks.values().removeIf(Objects::isNull);
     return outlooks;
   }
@@ -175,10 +172,9 @@ public record PendingStages(RunContext context, PlanContext planContext) {
         context.runInputs().playbook().plays().stream()
             .map(Play::component)
             .takeWhile(name -> !name.equals(entry.component()))
-            .filter(
-                name ->
-                    cluster(name) == null
-                        || (stage.timing() == Timing.TRANSITION && !changesClusterOf(stage, name)))
+            .filter(name ->
+                cluster(name) == null
+                    || (stage.timing() == Timing.TRANSITION && !changesClusterOf(stage, name)))
             .collect(Collectors.toSet());
     List<Phase> phases = new ArrayList<>(PhaseList.of(context, planContext).phases());
     phases.removeIf(phase -> !earlier.contains(phase.component()) && !phase.precedesServices());

@@ -52,12 +52,11 @@ public final class ResourceApplier {
     AtomicReference<@Nullable ResourceResult> failure = new AtomicReference<>();
     context
         .executor()
-        .runWithHostLimit(
-            () -> {
-              String title = hostPhase.phase().title();
-              measure(hostPhase, Kind.SETTLE, title, () -> run(hostPhase, through, failure));
-              return hostPhase;
-            });
+        .runWithHostLimit(() -> {
+          String title = hostPhase.phase().title();
+          measure(hostPhase, Kind.SETTLE, title, () -> run(hostPhase, through, failure));
+          return hostPhase;
+        });
     ResourceResult hindered = failure.get();
     if (hindered != null) {
       context.cancellation().cancel(Cancellation.CancelReason.FAILED);

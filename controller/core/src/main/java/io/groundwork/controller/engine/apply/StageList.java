@@ -79,11 +79,10 @@ public final class StageList {
       expected.add(PHASES);
     }
     List<Resource> drifted = plan.drifted().map(ClusterPlan.Item::resource).toList();
-    live.forEach(
-        (component, stages) ->
-            stages
-                .expect(plan.planContext(), drifted, bytesPerSecond)
-                .forEach(stage -> expected.add(new Entry(component, stage))));
+    live.forEach((component, stages) ->
+        stages
+            .expect(plan.planContext(), drifted, bytesPerSecond)
+            .forEach(stage -> expected.add(new Entry(component, stage))));
     expected.sort(Comparator.comparing(each -> each.stage().timing()));
     return this;
   }
@@ -116,9 +115,8 @@ public final class StageList {
   /** Returns the live stages of a timing that are left. */
   List<Entry> due(Timing timing, PlanContext present) {
     List<Entry> due = new ArrayList<>();
-    live.forEach(
-        (component, stages) ->
-            stages.due(timing, present).forEach(stage -> due.add(new Entry(component, stage))));
+    live.forEach((component, stages) ->
+        stages.due(timing, present).forEach(stage -> due.add(new Entry(component, stage))));
     return due;
   }
 

@@ -92,18 +92,16 @@ record AbsenceReport(RunContext context, PlanContext reached) {
     return new MissingData(context, reached)
         .declared(host).stream()
             .map(RecordedData.Declared::directory)
-            .filter(
-                each ->
-                    each.kind() == DataDirectory.Kind.MEMBER
-                        && PathFileSystem.isWithin(path, each.path()))
+            .filter(each ->
+                each.kind() == DataDirectory.Kind.MEMBER
+                    && PathFileSystem.isWithin(path, each.path()))
             .findFirst()
-            .map(
-                each ->
-                    repair.or(
-                        Premise.DISK_DEAD,
-                        HostTask.STOP_UNIT.on(name, each.unit()),
-                        HostTask.REPLACE_DISK.on(name, each.path()),
-                        AdviceStep.run("rebuild", "--host", name)))
+            .map(each ->
+                repair.or(
+                    Premise.DISK_DEAD,
+                    HostTask.STOP_UNIT.on(name, each.unit()),
+                    HostTask.REPLACE_DISK.on(name, each.path()),
+                    AdviceStep.run("rebuild", "--host", name)))
             .orElse(repair);
   }
 }

@@ -119,14 +119,13 @@ public final class ChangeableHosts {
 
   /** Reports hosts whose clusters change without them. */
   void reportAbsent(Set<String> absent) {
-    absent.forEach(
-        host ->
-            report(
-                host,
-                "the other members of its clusters change without it; run this command again when it "
-                    + (context.sessionPool().copyFailure(host).isPresent()
-                        ? "is rebuilt"
-                        : "can be reached")));
+    absent.forEach(host ->
+        report(
+            host,
+            "the other members of its clusters change without it; run this command again when it "
+                + (context.sessionPool().copyFailure(host).isPresent()
+                    ? "is rebuilt"
+                    : "can be reached")));
   }
 
   private void report(String host, String text) {

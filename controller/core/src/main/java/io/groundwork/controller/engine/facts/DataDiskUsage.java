@@ -62,15 +62,13 @@ public final class DataDiskUsage {
       for (Host host : context.selectedHosts(planContext, component)) {
         component.requirements(planContext.inventory(), host).writtenDirectories().stream()
             .filter(path -> !planContext.facts(host).isUnreadable(path))
-            .forEach(
-                path ->
-                    directories.computeIfAbsent(host.name(), h -> new LinkedHashSet<>()).add(path));
+            .forEach(path ->
+                directories.computeIfAbsent(host.name(), h -> new LinkedHashSet<>()).add(path));
       }
     }
     List<CompletableFuture<List<Usage>>> hosts = new ArrayList<>();
-    directories.forEach(
-        (host, paths) ->
-            hosts.add(context.executor().start(() -> measure(context.sessionPool(), host, paths))));
+    directories.forEach((host, paths) ->
+        hosts.add(context.executor().start(() -> measure(context.sessionPool(), host, paths))));
     return HostExecutor.awaitAll(hosts).stream().flatMap(List::stream).toList();
   }
 

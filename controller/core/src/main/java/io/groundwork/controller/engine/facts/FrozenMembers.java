@@ -58,9 +58,8 @@ public record FrozenMembers(Map<Route, String> byRoute, Set<Route> working) {
     var failures = tests.failures(List.copyOf(suspects.keySet()));
     failures
         .values()
-        .removeIf(
-            result ->
-                result.outcome() == Outcome.REJECTED || result.outcome() == Outcome.UNRESOLVED);
+        .removeIf(result ->
+            result.outcome() == Outcome.REJECTED || result.outcome() == Outcome.UNRESOLVED);
     Map<Route, String> silent = new LinkedHashMap<>(suspects);
     silent.keySet().retainAll(failures.keySet());
     Map<Route, Long> after = bytes(silent, tests);
@@ -73,29 +72,27 @@ public record FrozenMembers(Map<Route, String> byRoute, Set<Route> working) {
   /** Reads how much the processes have read and written, which includes their connections. */
   private static Map<Route, Long> bytes(Map<Route, String> members, PortRoutes tests) {
     Map<Route, Long> bytes = new HashMap<>();
-    members.forEach(
-        (route, component) ->
-            tests
-                .context()
-                .sessionPool()
-                .ask(route.to(), new NodeQuery.UnitWork(component + ".service", SYSTEMD_MILLIS))
-                .optional()
-                .map(UnitActivity::bytes)
-                .ifPresent(count -> bytes.put(route, count)));
+    members.forEach((route, component) ->
+        tests
+            .context()
+            .sessionPool()
+            .ask(route.to(), new NodeQuery.UnitWork(component + ".service", SYSTEMD_MILLIS))
+            .optional()
+            .map(UnitActivity::bytes)
+            .ifPresent(count -> bytes.put(route, count)));
     return bytes;
   }
 
   public List<Finding> findings() {
     Map<String, Set<String>> hosts = new LinkedHashMap<>();
     List<Finding> all = new ArrayList<>();
-    byRoute.forEach(
-        (route, component) -> {
-          if (working.contains(route)) {
-            all.add(saturated(component, route));
-          } else {
-            hosts.computeIfAbsent(component, each -> new TreeSet<>()).add(route.to());
-          }
-        });
+    byRoute.forEach((route, component) -> {
+      if (working.contains(route)) {
+        all.add(saturated(component, route));
+      } else {
+        hosts.computeIfAbsent(component, each -> new TreeSet<>()).add(route.to());
+      }
+    });
     hosts.forEach(
         (component, frozen) -> frozen.forEach(host -> all.add(finding(component, host, frozen))));
     return all;

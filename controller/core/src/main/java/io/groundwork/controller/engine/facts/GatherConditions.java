@@ -62,11 +62,10 @@ public final class GatherConditions {
     HostExecutor.awaitAll(List.copyOf(seen.values()));
     Map<String, Condition> conditions = new LinkedHashMap<>();
     Map<String, Long> clockOffsetMillis = new LinkedHashMap<>();
-    seen.forEach(
-        (host, future) -> {
-          conditions.put(host, HostExecutor.join(future).condition());
-          clockOffsetMillis.put(host, HostExecutor.join(future).clockOffsetMillis());
-        });
+    seen.forEach((host, future) -> {
+      conditions.put(host, HostExecutor.join(future).condition());
+      clockOffsetMillis.put(host, HostExecutor.join(future).clockOffsetMillis());
+    });
     return new NodeConditions(
         conditions, clockOffsetMillis, connections.attempts(), connections.portFindings());
   }
@@ -120,16 +119,15 @@ public final class GatherConditions {
       Map<PortEndpoint, EndpointResult> listeners = opened(endpoints);
       List<ConnectionAttempt> attempts = new ArrayList<>();
       joined(start(tries.keySet(), from -> connectFrom(from, tries.getOrDefault(from, List.of()))))
-          .forEach(
-              (from, results) -> {
-                List<RequiredConnection> own = tries.getOrDefault(from, List.of());
-                for (int i = 0; i < own.size(); i++) {
-                  RequiredConnection c = own.get(i);
-                  EndpointResult listener =
-                      listeners.getOrDefault(c.portEndpoint(), EndpointResult.OPEN);
-                  attempts.add(new ConnectionAttempt(c, results.get(i), listener));
-                }
-              });
+          .forEach((from, results) -> {
+            List<RequiredConnection> own = tries.getOrDefault(from, List.of());
+            for (int i = 0; i < own.size(); i++) {
+              RequiredConnection c = own.get(i);
+              EndpointResult listener =
+                  listeners.getOrDefault(c.portEndpoint(), EndpointResult.OPEN);
+              attempts.add(new ConnectionAttempt(c, results.get(i), listener));
+            }
+          });
       PortRoutes routes = new PortRoutes(context, planContext);
       List<Finding> findings = new ArrayList<>(routes.largePackets(attempts));
       FrozenMembers frozen = FrozenMembers.behind(attempts, routes);

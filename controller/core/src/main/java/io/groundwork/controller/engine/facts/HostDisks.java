@@ -33,28 +33,27 @@ public record HostDisks(RunContext context, PlanContext hosts) {
     List<StatusLine> lines = new ArrayList<>();
     hosts
         .facts()
-        .forEach(
-            (host, facts) -> {
-              List<String> named = new ArrayList<>();
-              for (UnreadablePath each : facts.unreadable()) {
-                if (named.stream().noneMatch(each::isIn)) {
-                  named.add(each.path());
-                  String subject =
-                      switch (each.cause()) {
-                        case DEAD -> "dead disk";
-                        case HANGING -> "hanging disk";
-                        case TOO_LARGE, INVALID_NAME, OTHER -> "unreadable";
-                      };
-                  lines.add(
-                      new StatusLine(DISKS, host, subject, Level.ERROR, each.why())
-                          .withKind(
-                              each.cause() == UnreadablePath.Cause.DEAD
-                                  ? StatusKind.DEAD_DISK
-                                  : StatusKind.DISK)
-                          .followedBy(new SessionException.DiskException(host, each).nextStep()));
-                }
-              }
-            });
+        .forEach((host, facts) -> {
+          List<String> named = new ArrayList<>();
+          for (UnreadablePath each : facts.unreadable()) {
+            if (named.stream().noneMatch(each::isIn)) {
+              named.add(each.path());
+              String subject =
+                  switch (each.cause()) {
+                    case DEAD -> "dead disk";
+                    case HANGING -> "hanging disk";
+                    case TOO_LARGE, INVALID_NAME, OTHER -> "unreadable";
+                  };
+              lines.add(
+                  new StatusLine(DISKS, host, subject, Level.ERROR, each.why())
+                      .withKind(
+                          each.cause() == UnreadablePath.Cause.DEAD
+                              ? StatusKind.DEAD_DISK
+                              : StatusKind.DISK)
+                      .followedBy(new SessionException.DiskException(host, each).nextStep()));
+            }
+          }
+        });
     return lines;
   }
 
@@ -66,10 +65,9 @@ public record HostDisks(RunContext context, PlanContext hosts) {
   public List<StatusLine> systemDisks(List<DataDiskUsage.Usage> data) {
     return HostExecutor.awaitAll(
             hosts.inventory().hosts().values().stream()
-                .filter(
-                    host ->
-                        hosts.facts().containsKey(host.name())
-                            && context.changeableHosts().contains(host.name()))
+                .filter(host ->
+                    hosts.facts().containsKey(host.name())
+                        && context.changeableHosts().contains(host.name()))
                 .map(host -> context.executor().start(() -> systemDisks(host, data)))
                 .toList())
         .stream()

@@ -92,13 +92,11 @@ public record HungMembers(RunContext context, PlanContext hosts) {
         }
       }
     }
-    watches.forEach(
-        (suspect, watch) ->
-            HostExecutor.join(watch)
-                .ifPresent(
-                    hung ->
-                        facts.computeIfPresent(
-                            suspect.host(), (host, own) -> own.withHung(suspect.unit(), hung))));
+    watches.forEach((suspect, watch) ->
+        HostExecutor.join(watch)
+            .ifPresent(hung ->
+                facts.computeIfPresent(
+                    suspect.host(), (host, own) -> own.withHung(suspect.unit(), hung))));
     return watches.isEmpty() ? hosts : hosts.withFacts(facts);
   }
 
@@ -120,14 +118,13 @@ public record HungMembers(RunContext context, PlanContext hosts) {
     return context.runInputs().playbook().plays().stream()
         .map(Play::component)
         .takeWhile(name -> !name.equals(own.schema().name()))
-        .anyMatch(
-            name ->
-                context.runInputs().components().get(name) instanceof MemberComponent other
-                    && !inventory.with(name).isEmpty()
-                    && Objects.equals(other.cluster(inventory), own.cluster(inventory))
-                    && !other.servesWith(
-                        inventory,
-                        host -> hosts.facts().containsKey(host.name()) && listens(other, host)));
+        .anyMatch(name ->
+            context.runInputs().components().get(name) instanceof MemberComponent other
+                && !inventory.with(name).isEmpty()
+                && Objects.equals(other.cluster(inventory), own.cluster(inventory))
+                && !other.servesWith(
+                    inventory,
+                    host -> hosts.facts().containsKey(host.name()) && listens(other, host)));
   }
 
   private Optional<HungProcess> watch(Suspect suspect, long patience) {
@@ -211,11 +208,10 @@ public record HungMembers(RunContext context, PlanContext hosts) {
         .optional()
         .flatMap(unit -> FailureCause.of("", unit.journal()))
         .map(cause -> "its journal has: " + cause.line())
-        .or(
-            () ->
-                log(suspect, work, suspect.component().loggedSteps()).orElse(List.of()).stream()
-                    .findFirst()
-                    .map(step -> "its last step, " + quote(step)))
+        .or(() ->
+            log(suspect, work, suspect.component().loggedSteps()).orElse(List.of()).stream()
+                .findFirst()
+                .map(step -> "its last step, " + quote(step)))
         .orElse("no error was found in " + work.log());
   }
 

@@ -141,11 +141,10 @@ public record MissingData(RunContext context, PlanContext hosts) {
       RecordedDirectory located =
           recorded != null && recorded.hasKnownFileSystem() ? recorded : null;
       data.state(path)
-          .ifPresent(
-              now ->
-                  (recorded == null ? unrecorded(host, each, now) : recorded.difference(now))
-                      .map(seen -> new GoneDirectory(host.name(), each, located, now, seen))
-                      .ifPresent(gone::add));
+          .ifPresent(now ->
+              (recorded == null ? unrecorded(host, each, now) : recorded.difference(now))
+                  .map(seen -> new GoneDirectory(host.name(), each, located, now, seen))
+                  .ifPresent(gone::add));
     }
     return gone;
   }
@@ -181,10 +180,9 @@ public record MissingData(RunContext context, PlanContext hosts) {
   private boolean isOfFormerSystem(Host host, Declared declared) {
     return !declared.directory().kind().isRestoredByRebuild()
         && formerDirectories(host).stream()
-            .anyMatch(
-                each ->
-                    each.component().equals(declared.component())
-                        && each.path().equals(declared.directory().path()));
+            .anyMatch(each ->
+                each.component().equals(declared.component())
+                    && each.path().equals(declared.directory().path()));
   }
 
   /** Returns entries for the exports and volumes that a host had before it was reinstalled. */
@@ -192,10 +190,9 @@ public record MissingData(RunContext context, PlanContext hosts) {
     String machine = hosts.facts(host).machineId();
     InstalledHost old = InstalledCluster.of(hosts).host(host);
     return context.runInputs().components().keySet().stream()
-        .flatMap(
-            name ->
-                old.onFormerSystem(name, machine).stream()
-                    .map(path -> RecordedDirectory.ofFormerSystem(name, path)))
+        .flatMap(name ->
+            old.onFormerSystem(name, machine).stream()
+                .map(path -> RecordedDirectory.ofFormerSystem(name, path)))
         .toList();
   }
 
@@ -235,14 +232,13 @@ public record MissingData(RunContext context, PlanContext hosts) {
   /** Only warns, because clients and pods may have deleted the files on purpose. */
   private List<Finding> emptied(Host host) {
     return HostData.of(hosts.facts(host)).emptied().stream()
-        .map(
-            path ->
-                Finding.warning(
-                    host.name(),
-                    DiskChecklist.DATA_EMPTIED,
-                    path + " is empty, but had files at the last change",
-                    "its clients or pods take it for their data",
-                    "Restore the files. If they were deleted on purpose, the next install ends this warning."))
+        .map(path ->
+            Finding.warning(
+                host.name(),
+                DiskChecklist.DATA_EMPTIED,
+                path + " is empty, but had files at the last change",
+                "its clients or pods take it for their data",
+                "Restore the files. If they were deleted on purpose, the next install ends this warning."))
         .toList();
   }
 }

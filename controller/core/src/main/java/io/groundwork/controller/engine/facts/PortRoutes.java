@@ -38,10 +38,9 @@ public record PortRoutes(RunContext context, PlanContext hosts) {
   public List<Target> listening(MemberComponent component, Host host) {
     String unit = component.schema().name() + ".service";
     return component.servedPorts(hosts, host).stream()
-        .filter(
-            target ->
-                hosts.facts(host).listeners().stream()
-                    .anyMatch(each -> each.port() == target.port() && each.unit().equals(unit)))
+        .filter(target ->
+            hosts.facts(host).listeners().stream()
+                .anyMatch(each -> each.port() == target.port() && each.unit().equals(unit)))
         .toList();
   }
 
@@ -111,17 +110,16 @@ public record PortRoutes(RunContext context, PlanContext hosts) {
       passed.stream()
           .flatMap(each -> target(host, each))
           .findFirst()
-          .ifPresent(
-              target ->
-                  routes.addAll(
-                      spread(
-                          passed.stream()
-                              .map(ConnectionAttempt::connection)
-                              .filter(each -> each.portEndpoint().port() == target.port())
-                              .map(RequiredConnection::from)
-                              .toList(),
-                          host.name(),
-                          target)));
+          .ifPresent(target ->
+              routes.addAll(
+                  spread(
+                      passed.stream()
+                          .map(ConnectionAttempt::connection)
+                          .filter(each -> each.portEndpoint().port() == target.port())
+                          .map(RequiredConnection::from)
+                          .toList(),
+                      host.name(),
+                      target)));
     }
     return lostPackets(failures(routes));
   }
@@ -139,23 +137,21 @@ public record PortRoutes(RunContext context, PlanContext hosts) {
   /** Returns a finding for each host at which large packets have not arrived. */
   public static List<Finding> lostPackets(Map<Route, Result> failures) {
     Map<String, Set<String>> sources = new TreeMap<>();
-    failures.forEach(
-        (route, result) -> {
-          if (result.outcome() == Outcome.LARGE_PACKETS_LOST) {
-            sources.computeIfAbsent(route.to(), to -> new TreeSet<>()).add(route.from());
-          }
-        });
+    failures.forEach((route, result) -> {
+      if (result.outcome() == Outcome.LARGE_PACKETS_LOST) {
+        sources.computeIfAbsent(route.to(), to -> new TreeSet<>()).add(route.from());
+      }
+    });
     return sources.entrySet().stream()
-        .map(
-            each ->
-                Finding.error(
-                    each.getKey(),
-                    NetworkChecklist.MTU,
-                    "connections from "
-                        + String.join(", ", each.getValue())
-                        + " open, but large packets do not arrive",
-                    "something on the way has a smaller MTU than the hosts, so replication and clients stall under load",
-                    "Compare the MTU of these hosts (ip link) with that of the switches and tunnels between them, and allow ICMP 'fragmentation needed'."))
+        .map(each ->
+            Finding.error(
+                each.getKey(),
+                NetworkChecklist.MTU,
+                "connections from "
+                    + String.join(", ", each.getValue())
+                    + " open, but large packets do not arrive",
+                "something on the way has a smaller MTU than the hosts, so replication and clients stall under load",
+                "Compare the MTU of these hosts (ip link) with that of the switches and tunnels between them, and allow ICMP 'fragmentation needed'."))
         .toList();
   }
 }

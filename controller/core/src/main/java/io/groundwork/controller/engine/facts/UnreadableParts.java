@@ -58,10 +58,9 @@ public final class UnreadableParts {
     Set<String> parts = new TreeSet<>();
     Map<String, List<FactRequest<?>>> requests = new HashMap<>();
     context.components(host).stream()
-        .forEach(
-            each ->
-                requests.put(
-                    each.schema().name(), each.requirements(hosts.inventory(), host).requests()));
+        .forEach(each ->
+            requests.put(
+                each.schema().name(), each.requirements(hosts.inventory(), host).requests()));
     paths.forEach(path -> parts.addAll(users(path, requests)));
     for (int known = 0; known < parts.size(); ) {
       known = parts.size();
@@ -112,11 +111,10 @@ public final class UnreadableParts {
   boolean areSpare() {
     return all().stream()
         .map(each -> context.runInputs().components().get(each.component()))
-        .allMatch(
-            each ->
-                each instanceof MemberComponent member
-                    ? member.servesWith(hosts.inventory(), host -> isReadable(host, member))
-                    : !(each instanceof ClusteredComponent));
+        .allMatch(each ->
+            each instanceof MemberComponent member
+                ? member.servesWith(hosts.inventory(), host -> isReadable(host, member))
+                : !(each instanceof ClusteredComponent));
   }
 
   private boolean isReadable(Host host, Component component) {
@@ -129,18 +127,17 @@ public final class UnreadableParts {
     Set<String> dropped = new TreeSet<>();
     hosts
         .facts()
-        .forEach(
-            (host, facts) -> {
-              if (!facts.unreadable().isEmpty()) {
-                context
-                    .sessionPool()
-                    .drop(
-                        host,
-                        new SessionException.DiskException(host, facts.unreadable().get(0)),
-                        context.executor());
-                dropped.add(host);
-              }
-            });
+        .forEach((host, facts) -> {
+          if (!facts.unreadable().isEmpty()) {
+            context
+                .sessionPool()
+                .drop(
+                    host,
+                    new SessionException.DiskException(host, facts.unreadable().get(0)),
+                    context.executor());
+            dropped.add(host);
+          }
+        });
     context.hostOutcomes().markUnreachable(dropped);
     return dropped;
   }

@@ -37,23 +37,21 @@ public record ClockCorrect(String host, List<String> others) implements Gate {
   public static List<Event.Failed> afterReboots(RunContext context, ClusterPlan plan) {
     Map<String, Facts> facts = plan.planContext().facts();
     List<Gate> gates = new ArrayList<>();
-    facts.forEach(
-        (host, own) -> {
-          if (new InstalledMachine(own).isInRoundOfReboots() && plan.hasDrift(host)) {
-            gates.add(
-                new ClockCorrect(
-                    host, facts.keySet().stream().filter(other -> !other.equals(host)).toList()));
-          }
-        });
+    facts.forEach((host, own) -> {
+      if (new InstalledMachine(own).isInRoundOfReboots() && plan.hasDrift(host)) {
+        gates.add(
+            new ClockCorrect(
+                host, facts.keySet().stream().filter(other -> !other.equals(host)).toList()));
+      }
+    });
     return new GateRunner(context, plan.phaseList())
         .withShortTimeouts().findClosedGates(gates).keySet().stream()
-            .map(
-                gate ->
-                    new Issue(
-                            "nothing was started",
-                            "its clock is wrong after a reboot, see the closed gate above",
-                            "Set the clock, then run the command again.")
-                        .failure(gate.host()))
+            .map(gate ->
+                new Issue(
+                        "nothing was started",
+                        "its clock is wrong after a reboot, see the closed gate above",
+                        "Set the clock, then run the command again.")
+                    .failure(gate.host()))
             .toList();
   }
 

@@ -117,10 +117,9 @@ public record DamageSearch(RunContext context) {
     String next = FileDamage.repair(host).text();
     String line = logged.map(RecognizedCause::line).orElse("");
     return of(host, unit)
-        .map(
-            each ->
-                new RecognizedCause(
-                    DiskChecklist.DAMAGED_FILE.id(), each.seen(), next, line, true, null, ""));
+        .map(each ->
+            new RecognizedCause(
+                DiskChecklist.DAMAGED_FILE.id(), each.seen(), next, line, true, null, ""));
   }
 
   /** Returns the findings about the members of a component that do not serve. */

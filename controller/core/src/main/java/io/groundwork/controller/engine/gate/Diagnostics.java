@@ -162,16 +162,15 @@ final class Diagnostics {
         .orElse(List.of())
         .stream()
         .filter(disk -> disk.used() > 0 && disk.free() < PathFileSystem.FULL)
-        .map(
-            disk ->
-                "the disk is full on "
-                    + service.host()
-                    + ": "
-                    + disk.directory()
-                    + ": "
-                    + PathFileSystem.megabytes(disk.free())
-                    + " free on "
-                    + disk.mountPoint())
+        .map(disk ->
+            "the disk is full on "
+                + service.host()
+                + ": "
+                + disk.directory()
+                + ": "
+                + PathFileSystem.megabytes(disk.free())
+                + " free on "
+                + disk.mountPoint())
         .findFirst()
         .orElse("");
   }
@@ -307,12 +306,11 @@ final class Diagnostics {
     Optional<Sign> sign(String host, String unit) {
       Optional<Sign> sign =
           find(host, unit)
-              .map(
-                  process ->
-                      new Sign(
-                          Sign.Kind.FORMER_PROCESS,
-                          Takeover.runsAgain(process),
-                          Map.of("pid", String.valueOf(process.pid()))));
+              .map(process ->
+                  new Sign(
+                      Sign.Kind.FORMER_PROCESS,
+                      Takeover.runsAgain(process),
+                      Map.of("pid", String.valueOf(process.pid()))));
       sign.ifPresent(found -> context.note(host, "", found.line()));
       return sign;
     }
@@ -329,10 +327,9 @@ final class Diagnostics {
           .map(FormerMembers::members)
           .orElse(List.of())
           .stream()
-          .filter(
-              member ->
-                  member.stage() == FormerMember.Stage.BEGUN
-                      || member.stage() == FormerMember.Stage.TAKEN_OVER)
+          .filter(member ->
+              member.stage() == FormerMember.Stage.BEGUN
+                  || member.stage() == FormerMember.Stage.TAKEN_OVER)
           .findFirst()
           .map(FormerMember::process);
     }

@@ -239,9 +239,8 @@ public final class LiveCheckRunner {
     return components
         .filter(context::isSelected)
         .map(component -> component.liveChecks(planContext))
-        .flatMap(
-            own ->
-                moments.stream().flatMap(moment -> own.at(moment, context.sessionPool()).stream()))
+        .flatMap(own ->
+            moments.stream().flatMap(moment -> own.at(moment, context.sessionPool()).stream()))
         .map(this::start)
         .toList();
   }

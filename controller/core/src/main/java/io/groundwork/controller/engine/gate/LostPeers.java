@@ -36,10 +36,8 @@ final class LostPeers {
         .filter(loss -> gate.suspects().stream().anyMatch(each -> each.host().equals(loss.host())))
         .filter(loss -> pool.ask(loss.host(), new NodeQuery.Clock(QUERY_MILLIS)).isFailed())
         .findFirst()
-        .map(
-            loss ->
-                new Reason(
-                    loss.host(), "", "", loss.what() + ": " + loss.why(), loss.nextStep(), ""))
+        .map(loss ->
+            new Reason(loss.host(), "", "", loss.what() + ": " + loss.why(), loss.nextStep(), ""))
         .map(reason -> new StallCause(StallCause.Effect.BLOCKS, reason, null));
   }
 

@@ -94,10 +94,9 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
     // A member that answers on its own host by now may only have been busy.
     List<Route> again =
         failed.entrySet().stream()
-            .filter(
-                each ->
-                    each.getValue().outcome() == Outcome.SILENT
-                        || each.getKey().from().equals(each.getKey().to()))
+            .filter(each ->
+                each.getValue().outcome() == Outcome.SILENT
+                    || each.getKey().from().equals(each.getKey().to()))
             .map(Map.Entry::getKey)
             .toList();
     again.forEach(failed::remove);
@@ -124,17 +123,16 @@ record MemberConnections(RunContext context, PlanContext hosts, MemberComponent 
     return listeners.stream()
         .filter(each -> each.pid() > 0 && ports.contains(each.port()))
         .findFirst()
-        .map(
-            each ->
-                Finding.error(
-                    host.name(),
-                    MemberChecklist.FOREIGN_PROCESS,
-                    "port %d belongs to %s (process %d), not to %s"
-                        .formatted(each.port(), each.process(), each.pid(), unit),
-                    "that process may have other settings, and the unit cannot start beside it",
-                    Advice.of(
-                        AdviceStep.HostTask.RUN_AS_ROOT.on(host.name(), "kill " + each.pid()),
-                        AdviceStep.run("start", "--only", name(), "--limit", host.name()))));
+        .map(each ->
+            Finding.error(
+                host.name(),
+                MemberChecklist.FOREIGN_PROCESS,
+                "port %d belongs to %s (process %d), not to %s"
+                    .formatted(each.port(), each.process(), each.pid(), unit),
+                "that process may have other settings, and the unit cannot start beside it",
+                Advice.of(
+                    AdviceStep.HostTask.RUN_AS_ROOT.on(host.name(), "kill " + each.pid()),
+                    AdviceStep.run("start", "--only", name(), "--limit", host.name()))));
   }
 
   private String name() {

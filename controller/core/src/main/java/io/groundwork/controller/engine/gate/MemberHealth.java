@@ -47,40 +47,36 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
     context
         .runInputs()
         .components()
-        .forEach(
-            (name, component) -> {
-              List<Host> members =
-                  hosts.hostsWith(name).stream()
-                      .filter(host -> context.changeableHosts().contains(host.name()))
-                      .toList();
-              if (context.selectedComponents().contains(name) && !members.isEmpty()) {
-                List<CompletableFuture<List<Finding>>> own = new ArrayList<>();
-                if (component instanceof MemberComponent member) {
-                  own.add(
-                      context
-                          .executor()
-                          .start(
-                              () ->
-                                  new MemberConnections(context, hosts, member).findings(members)));
-                }
-                LiveChecks live = component.liveChecks(hosts);
-                for (Host host : members) {
-                  if (component instanceof MemberComponent) {
-                    own.add(context.executor().start(() -> process(host, name + ".service")));
-                    own.add(context.executor().start(() -> lostLog(host, name + ".service")));
-                  }
-                  live.at(LiveCheck.HOST_HEALTH, new LiveCheck.OnHost(host, context.sessionPool()))
-                      .forEach(
-                          check ->
-                              own.add(context.executor().start(() -> Findings.of(check).all())));
-                }
-                checks.put(name, own);
+        .forEach((name, component) -> {
+          List<Host> members =
+              hosts.hostsWith(name).stream()
+                  .filter(host -> context.changeableHosts().contains(host.name()))
+                  .toList();
+          if (context.selectedComponents().contains(name) && !members.isEmpty()) {
+            List<CompletableFuture<List<Finding>>> own = new ArrayList<>();
+            if (component instanceof MemberComponent member) {
+              own.add(
+                  context
+                      .executor()
+                      .start(
+                          () -> new MemberConnections(context, hosts, member).findings(members)));
+            }
+            LiveChecks live = component.liveChecks(hosts);
+            for (Host host : members) {
+              if (component instanceof MemberComponent) {
+                own.add(context.executor().start(() -> process(host, name + ".service")));
+                own.add(context.executor().start(() -> lostLog(host, name + ".service")));
               }
-            });
+              live.at(LiveCheck.HOST_HEALTH, new LiveCheck.OnHost(host, context.sessionPool()))
+                  .forEach(
+                      check -> own.add(context.executor().start(() -> Findings.of(check).all())));
+            }
+            checks.put(name, own);
+          }
+        });
     Map<String, List<Finding>> findings = new LinkedHashMap<>();
-    checks.forEach(
-        (name, own) ->
-            findings.put(name, HostExecutor.awaitAll(own).stream().flatMap(List::stream).toList()));
+    checks.forEach((name, own) ->
+        findings.put(name, HostExecutor.awaitAll(own).stream().flatMap(List::stream).toList()));
     return findings;
   }
 
@@ -157,15 +153,14 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
     }
     Advice advice = Advice.of(AdviceStep.run("install"));
     return seen.stream()
-        .map(
-            each ->
-                Finding.error(
-                        host.name(),
-                        MemberChecklist.NOT_AS_INSTALLED,
-                        each,
-                        "after a crash or a reboot, it may not come back as it runs now",
-                        advice)
-                    .withLevel(Event.Level.WARNING));
+        .map(each ->
+            Finding.error(
+                    host.name(),
+                    MemberChecklist.NOT_AS_INSTALLED,
+                    each,
+                    "after a crash or a reboot, it may not come back as it runs now",
+                    advice)
+                .withLevel(Event.Level.WARNING));
   }
 
   private Stream<Finding> crashed(Host host, String unit, Crash crash) {

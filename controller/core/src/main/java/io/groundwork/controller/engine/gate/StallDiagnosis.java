@@ -177,10 +177,9 @@ final class StallDiagnosis {
       }
       return peers
           .host()
-          .or(
-              () ->
-                  explain(gate, gate.stallCauses(context.sessionPool()), () -> known).stream()
-                      .findFirst())
+          .or(() ->
+              explain(gate, gate.stallCauses(context.sessionPool()), () -> known).stream()
+                  .findFirst())
           .or(() -> logged);
     }
   }
@@ -223,18 +222,17 @@ final class StallDiagnosis {
     if (last == null || nanos() - last.nanos() >= BETWEEN_LOOKS.toNanos()) {
       List<StallCause> causes =
           MemberConnections.ofCluster(context, component).stream()
-              .map(
-                  found ->
-                      new StallCause(
-                          Effect.DELAYS,
-                          new Reason(
-                              Objects.requireNonNull(found.host()),
-                              "",
-                              found.id(),
-                              found.seen() + "; " + found.why(),
-                              found.action(),
-                              ""),
-                          found.advice()))
+              .map(found ->
+                  new StallCause(
+                      Effect.DELAYS,
+                      new Reason(
+                          Objects.requireNonNull(found.host()),
+                          "",
+                          found.id(),
+                          found.seen() + "; " + found.why(),
+                          found.action(),
+                          ""),
+                      found.advice()))
               .toList();
       last = new TestedMembers(nanos(), causes);
       tested.put(component, last);

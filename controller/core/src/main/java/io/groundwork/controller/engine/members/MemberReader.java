@@ -130,10 +130,8 @@ public final class MemberReader {
     components()
         .filter(each -> !each.voters(hosts.inventory()).isEmpty())
         .map(each -> searchedIfNeeded(of(each).voters()))
-        .forEach(
-            voters ->
-                NextCommand.lostQuorum(voters)
-                    .ifPresent(found -> findings.put(voters.name(), found)));
+        .forEach(voters ->
+            NextCommand.lostQuorum(voters).ifPresent(found -> findings.put(voters.name(), found)));
     return findings;
   }
 
@@ -148,11 +146,10 @@ public final class MemberReader {
         voters.component(),
         voters.inventory(),
         voters.all().stream()
-            .map(
-                voter ->
-                    found.stream().anyMatch(each -> voter.host().equals(each.host()))
-                        ? voter.withDamagedFiles()
-                        : voter)
+            .map(voter ->
+                found.stream().anyMatch(each -> voter.host().equals(each.host()))
+                    ? voter.withDamagedFiles()
+                    : voter)
             .toList());
   }
 

@@ -31,11 +31,8 @@ public final class ChangeSummary {
       }
     }
     return hostsByChange.entrySet().stream()
-        .map(
-            each ->
-                each.getKey()
-                    + " on "
-                    + Format.shortList(each.getValue().stream().distinct().toList()))
+        .map(each ->
+            each.getKey() + " on " + Format.shortList(each.getValue().stream().distinct().toList()))
         .toList();
   }
 

@@ -118,13 +118,12 @@ public record ClusterPlan(
   public boolean bringsPrograms(String host, List<String> deleted) {
     return items(host).stream()
         .filter(Item::hasDrift)
-        .anyMatch(
-            item ->
-                item.resource() instanceof Archive
-                    ? deleted.isEmpty() || !item.drift().has("tree")
-                    : item.resource() instanceof ProgramFile
-                        || item.resource() instanceof Link
-                        || item.resource() instanceof JavaLink);
+        .anyMatch(item ->
+            item.resource() instanceof Archive
+                ? deleted.isEmpty() || !item.drift().has("tree")
+                : item.resource() instanceof ProgramFile
+                    || item.resource() instanceof Link
+                    || item.resource() instanceof JavaLink);
   }
 
   public Stream<Item> items() {
@@ -142,12 +141,11 @@ public record ClusterPlan(
    * @param drifted whether to report hosts that have drifted, too
    */
   public void report(RunContext context, boolean drifted) {
-    itemsByHost.forEach(
-        (host, items) -> {
-          if (drifted || !hasWork(host)) {
-            items.forEach(item -> context.report(item.event()));
-          }
-        });
+    itemsByHost.forEach((host, items) -> {
+      if (drifted || !hasWork(host)) {
+        items.forEach(item -> context.report(item.event()));
+      }
+    });
   }
 
   /** Reports that a phase would change the services of a host, for runs that change nothing. */

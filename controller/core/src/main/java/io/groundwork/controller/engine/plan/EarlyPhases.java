@@ -34,11 +34,10 @@ record EarlyPhases(List<Phase> early) {
       if (!phase.precedesServices() && !isFirst.test(phase)) {
         Map<String, List<Resource>> needed = new EarlyPhases(early).neededOf(phase);
         Map<String, List<Resource>> rest = new LinkedHashMap<>(phase.resourcesByHost());
-        rest.replaceAll(
-            (host, all) ->
-                all.stream()
-                    .filter(each -> !needed.getOrDefault(host, List.of()).contains(each))
-                    .toList());
+        rest.replaceAll((host, all) ->
+            all.stream()
+                .filter(each -> !needed.getOrDefault(host, List.of()).contains(each))
+                .toList());
         if (!needed.isEmpty()) {
           ordered.add(new Phase(phase.component(), phase.title(), needed).precedingServices());
         }
@@ -67,9 +66,8 @@ record EarlyPhases(List<Phase> early) {
 
   private static boolean uses(Resource first, NfsMountTable mounts) {
     return Stream.concat(NamedPaths.createdBy(first).stream(), NamedPaths.in(first).all().stream())
-        .anyMatch(
-            path ->
-                mounts.entries().stream().anyMatch(m -> PathFileSystem.isWithin(path, m.path())));
+        .anyMatch(path ->
+            mounts.entries().stream().anyMatch(m -> PathFileSystem.isWithin(path, m.path())));
   }
 
   /** Takes nothing that waits for a member's turn, or that the early component itself left late. */
@@ -80,9 +78,8 @@ record EarlyPhases(List<Phase> early) {
       return Map.of();
     }
     Map<String, List<Resource>> needed = new LinkedHashMap<>(phase.resourcesByHost());
-    needed.replaceAll(
-        (host, all) ->
-            all.stream().filter(each -> on(host).anyMatch(first -> needs(first, each))).toList());
+    needed.replaceAll((host, all) ->
+        all.stream().filter(each -> on(host).anyMatch(first -> needs(first, each))).toList());
     needed.values().removeIf(List::isEmpty);
     return needed;
   }

@@ -87,12 +87,11 @@ public record PhaseList(List<Phase> phases) {
       // A second phase of the same component starts the same services.
       if (phase.rollingRestartPolicy() != null && !byComponent.containsKey(phase.component())) {
         Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
-        work.replaceAll(
-            (host, resources) ->
-                resources.stream()
-                    .filter(Service.class::isInstance)
-                    .map(resource -> as.apply(host, (Service) resource))
-                    .toList());
+        work.replaceAll((host, resources) ->
+            resources.stream()
+                .filter(Service.class::isInstance)
+                .map(resource -> as.apply(host, (Service) resource))
+                .toList());
         byComponent.put(phase.component(), phase.with(work));
       }
     }
@@ -125,11 +124,10 @@ public record PhaseList(List<Phase> phases) {
 
   private static Phase followJava(Phase phase) {
     Map<String, List<Resource>> work = new LinkedHashMap<>(phase.resourcesByHost());
-    work.replaceAll(
-        (host, resources) ->
-            resources.stream()
-                .map(each -> each instanceof Service service ? service.followingJava() : each)
-                .toList());
+    work.replaceAll((host, resources) ->
+        resources.stream()
+            .map(each -> each instanceof Service service ? service.followingJava() : each)
+            .toList());
     return phase.with(work);
   }
 
@@ -199,9 +197,8 @@ public record PhaseList(List<Phase> phases) {
    */
   private static List<Phase> inOrderOfTakeovers(List<Phase> phases) {
     Map<String, List<Phase>> byComponent = new LinkedHashMap<>();
-    phases.forEach(
-        phase ->
-            byComponent.computeIfAbsent(phase.component(), name -> new ArrayList<>()).add(phase));
+    phases.forEach(phase ->
+        byComponent.computeIfAbsent(phase.component(), name -> new ArrayList<>()).add(phase));
     List<List<Phase>> taking = byComponent.values().stream().filter(PhaseList::takesOver).toList();
     if (taking.size() < 2) {
       return phases;
@@ -226,16 +223,15 @@ public record PhaseList(List<Phase> phases) {
     var work = new LinkedHashMap<String, List<Resource>>();
     phase
         .resourcesByHost()
-        .forEach(
-            (name, resources) -> {
-              Host host = planContext.inventory().hosts().get(name);
-              if (host != null
-                  && play.covers(host)
-                  && changeableHosts.contains(name)
-                  && !isLeftDown.test(name)) {
-                work.put(name, resources);
-              }
-            });
+        .forEach((name, resources) -> {
+          Host host = planContext.inventory().hosts().get(name);
+          if (host != null
+              && play.covers(host)
+              && changeableHosts.contains(name)
+              && !isLeftDown.test(name)) {
+            work.put(name, resources);
+          }
+        });
     Phase rest =
         phase.withGates(
             phase.gates().stream()

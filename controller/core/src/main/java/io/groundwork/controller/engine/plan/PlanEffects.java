@@ -141,21 +141,18 @@ public final class PlanEffects {
     return policy.stopGates(host).stream()
         .map(gate -> gate.check(nodeQueries))
         .filter(verdict -> !(verdict instanceof Verdict.Pass))
-        .map(
-            verdict ->
-                new Finding(
-                    host,
-                    MemberChecklist.RESTART,
-                    Level.ERROR,
-                    unit
-                        + " would have to restart, which its cluster does not allow without "
-                        + absent,
-                    verdict.why(),
-                    "Run this command again when "
-                        + absent
-                        + " can be reached. If it is gone for good, remove it first: groundwork"
-                        + " remove --host NAME --gone",
-                    false))
+        .map(verdict ->
+            new Finding(
+                host,
+                MemberChecklist.RESTART,
+                Level.ERROR,
+                unit + " would have to restart, which its cluster does not allow without " + absent,
+                verdict.why(),
+                "Run this command again when "
+                    + absent
+                    + " can be reached. If it is gone for good, remove it first: groundwork"
+                    + " remove --host NAME --gone",
+                false))
         .toList();
   }
 

@@ -72,13 +72,12 @@ public final class PlanOverview {
       phases.computeIfAbsent(phase.component(), name -> new ArrayList<>()).add(phase);
     }
     List<ComponentChange> changes = new ArrayList<>();
-    phases.forEach(
-        (component, all) -> {
-          List<Item> items = items(component);
-          if (items.stream().anyMatch(Item::hasDrift)) {
-            changes.add(change(component, all, items));
-          }
-        });
+    phases.forEach((component, all) -> {
+      List<Item> items = items(component);
+      if (items.stream().anyMatch(Item::hasDrift)) {
+        changes.add(change(component, all, items));
+      }
+    });
     return new ResultEvent.PlannedChanges(changes);
   }
 

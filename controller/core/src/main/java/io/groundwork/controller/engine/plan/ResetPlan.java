@@ -116,10 +116,8 @@ public final class ResetPlan {
     for (Phase phase : install.phases()) {
       phase
           .resourcesByHost()
-          .forEach(
-              (host, work) ->
-                  left.computeIfAbsent(host, h -> new ArrayList<>())
-                      .addAll(leftInPlace(host, work)));
+          .forEach((host, work) ->
+              left.computeIfAbsent(host, h -> new ArrayList<>()).addAll(leftInPlace(host, work)));
     }
     left.values().removeIf(List::isEmpty);
     return left;
@@ -146,18 +144,15 @@ public final class ResetPlan {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     phase
         .resourcesByHost()
-        .forEach(
-            (host, resources) -> {
-              Set<String> needed = new TreeSet<>(neededByOthers(index, host));
-              keptServices(host, ofComponent(phase, host)).forEach(each -> needed.add(each.id()));
-              List<Resource> own =
-                  withoutKept(host, resources).stream()
-                      .filter(r -> !needed.contains(r.id()))
-                      .toList();
-              List<Resource> back = reverse(phase, host, own);
-              restore(index, host, back);
-              work.put(host, new FormerInstallation(adopted).spare(phase, host, back));
-            });
+        .forEach((host, resources) -> {
+          Set<String> needed = new TreeSet<>(neededByOthers(index, host));
+          keptServices(host, ofComponent(phase, host)).forEach(each -> needed.add(each.id()));
+          List<Resource> own =
+              withoutKept(host, resources).stream().filter(r -> !needed.contains(r.id())).toList();
+          List<Resource> back = reverse(phase, host, own);
+          restore(index, host, back);
+          work.put(host, new FormerInstallation(adopted).spare(phase, host, back));
+        });
     return new Phase(phase.component(), "Take back " + phase.title(), work).withGates(gates(phase));
   }
 

@@ -75,11 +75,10 @@ public record RestartGroup(List<String> hosts, List<String> reasons) {
       }
     }
     List<String> reasons = new ArrayList<>();
-    leftByReason.forEach(
-        (why, left) ->
-            reasons.add(
-                "%s: %s cannot go together with %s: %s"
-                    .formatted(group, String.join(", ", left), String.join(", ", hosts), why)));
+    leftByReason.forEach((why, left) ->
+        reasons.add(
+            "%s: %s cannot go together with %s: %s"
+                .formatted(group, String.join(", ", left), String.join(", ", hosts), why)));
     return new RestartGroup(List.copyOf(hosts), List.copyOf(reasons));
   }
 

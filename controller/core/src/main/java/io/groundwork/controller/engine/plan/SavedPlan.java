@@ -119,10 +119,9 @@ public final class SavedPlan {
     Map<String, String> values = new TreeMap<>();
     planContext
         .facts()
-        .forEach(
-            (host, facts) -> {
-              facts.answer(RANDOM).optionalText().ifPresent(text -> values.put(host, text.strip()));
-            });
+        .forEach((host, facts) -> {
+          facts.answer(RANDOM).optionalText().ifPresent(text -> values.put(host, text.strip()));
+        });
     return values;
   }
 
@@ -130,12 +129,11 @@ public final class SavedPlan {
   public PlanContext withSavedRandomValues(PlanContext planContext) {
     Map<?, ?> values = inputs.fields().get("random") instanceof Map<?, ?> map ? map : Map.of();
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
-    facts.replaceAll(
-        (host, each) ->
-            each.answer(RANDOM) instanceof Fact.FileText random
-                    && values.get(host) instanceof String value
-                ? each.with(RANDOM, new Fact.FileText(random.file(), value))
-                : each);
+    facts.replaceAll((host, each) ->
+        each.answer(RANDOM) instanceof Fact.FileText random
+                && values.get(host) instanceof String value
+            ? each.with(RANDOM, new Fact.FileText(random.file(), value))
+            : each);
     return planContext.withFacts(facts);
   }
 

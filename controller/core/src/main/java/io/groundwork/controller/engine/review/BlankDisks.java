@@ -20,18 +20,17 @@ final class BlankDisks {
   /** Checks whether an entry may match a disk that the plan formats. */
   static boolean matches(ClusterPlan plan, String host, RecordedDirectory entry) {
     return plan.items(host).stream()
-        .anyMatch(
-            item ->
-                item.resource() instanceof DataDisk disk
-                    && item.drift().has("file system")
-                    && disk.path().equals(entry.path())
-                    && entry
-                        .difference(
-                            new DirectoryState(
-                                new FileSystemId(disk.path(), "xfs", disk.uuid()),
-                                DirectoryState.Content.EMPTY,
-                                entry.inode()))
-                        .isEmpty());
+        .anyMatch(item ->
+            item.resource() instanceof DataDisk disk
+                && item.drift().has("file system")
+                && disk.path().equals(entry.path())
+                && entry
+                    .difference(
+                        new DirectoryState(
+                            new FileSystemId(disk.path(), "xfs", disk.uuid()),
+                            DirectoryState.Content.EMPTY,
+                            entry.inode()))
+                    .isEmpty());
   }
 
   /** Returns the entries of unlisted directories, so that they do not match a blank disk later. */
@@ -40,15 +39,9 @@ final class BlankDisks {
         .filter(each -> data.state(each.path()).isEmpty())
         .filter(each -> each.expected() == Expected.SAME_DIRECTORY)
         .filter(each -> matches(plan, host.name(), each))
-        .map(
-            each ->
-                new RecordedDirectory(
-                    each.component(),
-                    each.directory(),
-                    false,
-                    each.fileSystem(),
-                    each.expected(),
-                    0))
+        .map(each ->
+            new RecordedDirectory(
+                each.component(), each.directory(), false, each.fileSystem(), each.expected(), 0))
         .toList();
   }
 }

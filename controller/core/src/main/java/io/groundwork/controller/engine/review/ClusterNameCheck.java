@@ -103,13 +103,12 @@ final class ClusterNameCheck {
     List<String> differences = new ArrayList<>();
     record
         .marks()
-        .forEach(
-            (key, values) -> {
-              List<String> own = wanted.getOrDefault(key, key.endsWith(ID) ? values : List.of());
-              if (!key.endsWith(KEPT) && !values.stream().allMatch(value -> has(own, value))) {
-                differences.add(key.replace('.', ' ') + " " + String.join(", ", values));
-              }
-            });
+        .forEach((key, values) -> {
+          List<String> own = wanted.getOrDefault(key, key.endsWith(ID) ? values : List.of());
+          if (!key.endsWith(KEPT) && !values.stream().allMatch(value -> has(own, value))) {
+            differences.add(key.replace('.', ' ') + " " + String.join(", ", values));
+          }
+        });
     return differences;
   }
 
@@ -129,11 +128,9 @@ final class ClusterNameCheck {
     return wanted.entrySet().stream()
         .filter(each -> each.getKey().endsWith(DIRECTORIES))
         .flatMap(each -> each.getValue().stream())
-        .filter(
-            own ->
-                kept.stream()
-                    .anyMatch(
-                        old -> (old + "/").startsWith(own + "/") || own.startsWith(old + "/")))
+        .filter(own ->
+            kept.stream()
+                .anyMatch(old -> (old + "/").startsWith(own + "/") || own.startsWith(old + "/")))
         .flatMap(own -> Stream.ofNullable(machine.facts().file(own)))
         .anyMatch(own -> own.isLink() || own.hasEntries());
   }

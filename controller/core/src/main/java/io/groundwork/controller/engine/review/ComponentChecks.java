@@ -153,14 +153,13 @@ public record ComponentChecks(RunContext context) {
         var changes =
             new LiveCheck.Changes(
                 drifted, (name, host) -> has(plan, name, host), context.sessionPool());
-        checks.add(
-            found -> {
-              own.run(LiveCheck.CHANGES, changes, found);
-              if (appliesEdits(plan)) {
-                own.run(LiveCheck.DEPENDANTS, changes, found);
-              }
-              found.notes().forEach(text -> context.note(null, component.schema().name(), text));
-            });
+        checks.add(found -> {
+          own.run(LiveCheck.CHANGES, changes, found);
+          if (appliesEdits(plan)) {
+            own.run(LiveCheck.DEPENDANTS, changes, found);
+          }
+          found.notes().forEach(text -> context.note(null, component.schema().name(), text));
+        });
       }
     }
     List<Findings> all = run(checks);
@@ -325,10 +324,9 @@ public record ComponentChecks(RunContext context) {
         Prerequisites needed = byHost.get(host.name());
         Condition condition = conditions.byHost().get(host.name());
         if (needed != null && condition != null) {
-          checks.add(
-              found ->
-                  new PrerequisiteChecks(hosts, host, needed, condition.hardening(), found)
-                      .check(context.sessionPool(), () -> canPlan ? resources(host) : List.of()));
+          checks.add(found ->
+              new PrerequisiteChecks(hosts, host, needed, condition.hardening(), found)
+                  .check(context.sessionPool(), () -> canPlan ? resources(host) : List.of()));
         }
       }
       return checks;

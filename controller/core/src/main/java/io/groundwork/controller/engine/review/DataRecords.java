@@ -110,14 +110,13 @@ final class DataRecords {
       List<Declared> declared, HostData data) {
     Map<String, DirectoryState.Content> contents = new TreeMap<>();
     states(declared.stream().filter(each -> each.directory().kind().isForOthers()).toList(), data)
-        .forEach(
-            (path, now) -> {
-              boolean hasFiles = now.content() == DirectoryState.Content.FILLED;
-              if (hasFiles != data.record().filled().contains(path)
-                  && data.entry(path).flatMap(entry -> entry.difference(now)).isEmpty()) {
-                contents.put(path, now.content());
-              }
-            });
+        .forEach((path, now) -> {
+          boolean hasFiles = now.content() == DirectoryState.Content.FILLED;
+          if (hasFiles != data.record().filled().contains(path)
+              && data.entry(path).flatMap(entry -> entry.difference(now)).isEmpty()) {
+            contents.put(path, now.content());
+          }
+        });
     return contents;
   }
 
@@ -190,9 +189,8 @@ final class DataRecords {
   /** A former member's files may be deleted by hand, but must not hide on an unmounted disk. */
   private static List<RecordedDirectory> membersDisks(HostData data, List<String> paths) {
     return data.entries().stream()
-        .filter(
-            each ->
-                paths.contains(each.path()) && each.directory().kind() == DataDirectory.Kind.MEMBER)
+        .filter(each ->
+            paths.contains(each.path()) && each.directory().kind() == DataDirectory.Kind.MEMBER)
         .filter(RecordedDirectory::isOnSeparateDisk)
         .map(RecordedDirectory::onlyFileSystem)
         .toList();
@@ -223,10 +221,9 @@ final class DataRecords {
   private static boolean isUsedAfter(ClusterPlan plan, Host host, DataDirectory directory) {
     return directory.kind() != DataDirectory.Kind.MEMBER
         || plan.items(host.name()).stream()
-            .anyMatch(
-                item ->
-                    item.resource() instanceof Service service
-                        && service.unit().equals(directory.unit()));
+            .anyMatch(item ->
+                item.resource() instanceof Service service
+                    && service.unit().equals(directory.unit()));
   }
 
   /** An empty mount point is not the directory that will have the data. */
@@ -234,11 +231,10 @@ final class DataRecords {
     return plan.items(host.name()).stream()
         .filter(item -> item.drift().has("mounted"))
         .map(ClusterPlan.Item::resource)
-        .anyMatch(
-            resource ->
-                (resource instanceof DataDisk blank && PathFileSystem.isWithin(path, blank.path()))
-                    || (resource instanceof ExistingDisk disk
-                        && PathFileSystem.isWithin(path, disk.path())));
+        .anyMatch(resource ->
+            (resource instanceof DataDisk blank && PathFileSystem.isWithin(path, blank.path()))
+                || (resource instanceof ExistingDisk disk
+                    && PathFileSystem.isWithin(path, disk.path())));
   }
 
   private static boolean isStillEmpty(RecordedDirectory entry, HostData data) {
@@ -251,11 +247,10 @@ final class DataRecords {
   private static boolean isFinal(DataRecord record, HostData data, String path) {
     return record
         .entry(path)
-        .filter(
-            entry ->
-                entry.isInUse()
-                    && !entry.awaitsFiles()
-                    && data.state(path).flatMap(entry::difference).isEmpty())
+        .filter(entry ->
+            entry.isInUse()
+                && !entry.awaitsFiles()
+                && data.state(path).flatMap(entry::difference).isEmpty())
         .isPresent();
   }
 

@@ -101,11 +101,10 @@ final class DataReview {
         Stream.ofNullable(member.advice())
             .flatMap(advice -> advice.remedies().stream())
             .flatMap(remedy -> remedy.steps().stream())
-            .flatMap(
-                step ->
-                    step instanceof AdviceStep.RunCommand run
-                        ? run.arguments().stream()
-                        : Stream.<String>empty())
+            .flatMap(step ->
+                step instanceof AdviceStep.RunCommand run
+                    ? run.arguments().stream()
+                    : Stream.<String>empty())
             .filter(argument -> argument.startsWith(member.host() + ":"))
             .toList();
     if (!member.check().equals(DiskChecklist.DATA_INCOMPLETE)
@@ -140,14 +139,13 @@ final class DataReview {
    */
   List<RecordedDirectory> awaitedOn(String host) {
     List<RecordedDirectory> entries = new ArrayList<>();
-    awaited.forEach(
-        (gone, disk) -> {
-          if (gone.host().equals(host) && gone.recorded() == null) {
-            entries.add(
-                RecordedDirectory.awaited(
-                    gone.declared().component(), gone.declared().directory(), disk));
-          }
-        });
+    awaited.forEach((gone, disk) -> {
+      if (gone.host().equals(host) && gone.recorded() == null) {
+        entries.add(
+            RecordedDirectory.awaited(
+                gone.declared().component(), gone.declared().directory(), disk));
+      }
+    });
     return entries;
   }
 
@@ -179,10 +177,9 @@ final class DataReview {
     return gone.kind() == Kind.MEMBER
         && members.stream()
             .filter(RunContext::isError)
-            .anyMatch(
-                each ->
-                    gone.host().equals(each.host())
-                        || (each.advice() != null && each.advice().hasTaskOn(gone.host())));
+            .anyMatch(each ->
+                gone.host().equals(each.host())
+                    || (each.advice() != null && each.advice().hasTaskOn(gone.host())));
   }
 
   /**
@@ -260,10 +257,9 @@ final class DataReview {
           InstalledCluster.of(missing.hosts()).unfinishedReinstalls(context::refuse);
       return missing.hosts().reached().stream()
           .filter(host -> removal.hosts().contains(host.name()))
-          .flatMap(
-              host ->
-                  Stream.concat(
-                      missing.on(host).stream(), notRestored(missing, host, reinstalls).stream()))
+          .flatMap(host ->
+              Stream.concat(
+                  missing.on(host).stream(), notRestored(missing, host, reinstalls).stream()))
           .filter(gone -> removal.components().contains(gone.declared().component()))
           .flatMap(gone -> notDeleted(gone).stream())
           .toList();

@@ -218,31 +218,16 @@ final class InstalledCheck {
     if (isReset()) {
       settings.remove(InstalledHost.ID); // A reset tells no cluster that a member leaves.
     }
-    settings.forEach(
-        (setting, value) -> {
-          // An id may be left out of the inventory, because the cluster knows it.
-          String other = listed.settings(name).getOrDefault(setting, value);
-          if (!Objects.equals(value, other)) {
-            check.error(
-                name
-                    + " is installed with "
-                    + setting
-                    + " "
-                    + value
-                    + ", the inventory has "
-                    + other,
-                "the command would act on something else than what is installed",
-                "Restore this for "
-                    + host.name()
-                    + ": "
-                    + name
-                    + ": {"
-                    + setting
-                    + ": "
-                    + value
-                    + "}");
-          }
-        });
+    settings.forEach((setting, value) -> {
+      // An id may be left out of the inventory, because the cluster knows it.
+      String other = listed.settings(name).getOrDefault(setting, value);
+      if (!Objects.equals(value, other)) {
+        check.error(
+            name + " is installed with " + setting + " " + value + ", the inventory has " + other,
+            "the command would act on something else than what is installed",
+            "Restore this for " + host.name() + ": " + name + ": {" + setting + ": " + value + "}");
+      }
+    });
     // With deleted data, the plan of the reset refuses the same.
     if (cluster.machine(host.name()).isTakenOver(name + ".service")
         && !target.deletesData()

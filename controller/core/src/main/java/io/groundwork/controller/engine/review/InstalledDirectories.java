@@ -54,10 +54,8 @@ record InstalledDirectories(
     List<String> foreign =
         listed.stream()
             .filter(path -> deletes && installed.isKnown())
-            .filter(
-                path ->
-                    !used.contains(path)
-                        && installed.recorded().stream().noneMatch(r -> isIn(path, r)))
+            .filter(path ->
+                !used.contains(path) && installed.recorded().stream().noneMatch(r -> isIn(path, r)))
             .toList();
     if (missing.isEmpty() && foreign.isEmpty()) {
       return;
@@ -112,11 +110,10 @@ record InstalledDirectories(
     return String.join(
         ", ",
         paths.stream()
-            .filter(
-                path -> {
-                  FileFact file = files.file(path);
-                  return file != null && (file.isLink() || file.hasEntries());
-                })
+            .filter(path -> {
+              FileFact file = files.file(path);
+              return file != null && (file.isLink() || file.hasEntries());
+            })
             .toList());
   }
 

@@ -49,9 +49,8 @@ public interface IntendedChange {
             .allMatch(this::isHarmless)
         && plan()
             .drifted()
-            .filter(
-                item ->
-                    item.resource() instanceof DataDisk || item.resource() instanceof ExistingDisk)
+            .filter(item ->
+                item.resource() instanceof DataDisk || item.resource() instanceof ExistingDisk)
             .noneMatch(item -> hosts.hostsLeftDown().contains(item.hostPhase().host()));
   }
 

@@ -34,15 +34,13 @@ record LostLogs(RunContext context, IntendedChange change) {
     return change
         .plan()
         .drifted()
-        .flatMap(
-            item ->
-                startedUnit(item)
-                    .flatMap(
-                        unit ->
-                            search(hosts)
-                                .lostLog(hosts, item.host(), unit)
-                                .or(() -> search(hosts).ofRunning(hosts, item.host(), unit))
-                                .stream()));
+        .flatMap(item ->
+            startedUnit(item)
+                .flatMap(unit ->
+                    search(hosts)
+                        .lostLog(hosts, item.host(), unit)
+                        .or(() -> search(hosts).ofRunning(hosts, item.host(), unit))
+                        .stream()));
   }
 
   /** The plan of a reboot or a reinstall has no drift for a member that runs. */
@@ -50,10 +48,9 @@ record LostLogs(RunContext context, IntendedChange change) {
     return Stream.ofNullable(change.outage())
         .filter(outage -> outage.kind().isTemporary())
         .flatMap(outage -> outage.hosts().stream())
-        .flatMap(
-            host ->
-                QuorumLogs.CHECKED_WHILE_RUNNING.stream()
-                    .flatMap(unit -> ofRunning(change.plan().planContext(), host.name(), unit)));
+        .flatMap(host ->
+            QuorumLogs.CHECKED_WHILE_RUNNING.stream()
+                .flatMap(unit -> ofRunning(change.plan().planContext(), host.name(), unit)));
   }
 
   /** A leader restarts before it is removed, and votes until the others have restarted. */
@@ -62,11 +59,9 @@ record LostLogs(RunContext context, IntendedChange change) {
     return removal == null
         ? Stream.empty()
         : removal.components().stream()
-            .flatMap(
-                name ->
-                    removal.hosts().stream()
-                        .flatMap(
-                            host -> ofRunning(removal.planContext(), host, name + ".service")));
+            .flatMap(name ->
+                removal.hosts().stream()
+                    .flatMap(host -> ofRunning(removal.planContext(), host, name + ".service")));
   }
 
   private Stream<Finding> ofRunning(PlanContext hosts, String host, String unit) {

@@ -38,11 +38,10 @@ record NestedDirectories(RunContext context, IntendedChange.Removal removal) {
     Facts facts = removal.planContext().facts(host);
     return context.components().stream()
         .filter(component -> !removal.components().contains(component.schema().name()))
-        .flatMap(
-            component ->
-                directories(host, component)
-                    .filter(path -> isWithin(facts, path, deleted))
-                    .map(path -> finding(host, deleted, component.schema().name(), path)))
+        .flatMap(component ->
+            directories(host, component)
+                .filter(path -> isWithin(facts, path, deleted))
+                .map(path -> finding(host, deleted, component.schema().name(), path)))
         .toList();
   }
 

@@ -65,18 +65,17 @@ final class OmittedComponents {
         .plan(new PhaseList(phases), plan.planContext())
         .items()
         .filter(item -> item.drift().has("present"))
-        .map(
-            item ->
-                Finding.error(
-                    item.host(),
-                    ProgramChecklist.NEEDED_COMPONENTS,
-                    item.resource().id() + " is missing, and a service's settings name it",
-                    "--only " + only + " leaves it out",
-                    "Run install without --only, or with --only "
-                        + item.component()
-                        + ","
-                        + only
-                        + "."));
+        .map(item ->
+            Finding.error(
+                item.host(),
+                ProgramChecklist.NEEDED_COMPONENTS,
+                item.resource().id() + " is missing, and a service's settings name it",
+                "--only " + only + " leaves it out",
+                "Run install without --only, or with --only "
+                    + item.component()
+                    + ","
+                    + only
+                    + "."));
   }
 
   private boolean isRead(Resource resource, Host host) {
@@ -85,9 +84,8 @@ final class OmittedComponents {
             .filter(context::isSelected)
             .map(each -> each.requirements(plan.planContext().inventory(), host))
             .flatMap(each -> each.namedPaths().inputs().stream())
-            .anyMatch(
-                path ->
-                    PathFileSystem.isWithin(path, NamedPaths.createdBy(resource).orElseThrow()));
+            .anyMatch(path ->
+                PathFileSystem.isWithin(path, NamedPaths.createdBy(resource).orElseThrow()));
   }
 
   private List<Finding> missingPrograms(List<Host> hosts) {

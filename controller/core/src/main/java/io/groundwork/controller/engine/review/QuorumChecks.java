@@ -86,9 +86,8 @@ record QuorumChecks(RunContext context, PlanContext hosts) {
         : PhaseList.of(context, hosts, on, Set.of(quorum.name())).phases().stream()
             .flatMap(phase -> Stream.ofNullable(phase.rollingRestartPolicy()))
             .limit(1)
-            .flatMap(
-                policy ->
-                    policy.membersWithoutData(starting, List.of(), context.sessionPool()).stream())
+            .flatMap(policy ->
+                policy.membersWithoutData(starting, List.of(), context.sessionPool()).stream())
             .filter(each -> each.advice() != null && each.advice().has(AdviceStep.run("recover")))
             .toList();
   }
@@ -103,12 +102,11 @@ record QuorumChecks(RunContext context, PlanContext hosts) {
         .flatMap(quorums -> quorums.stream().limit(1))
         .map(each -> each.schema().name())
         .distinct()
-        .map(
-            name ->
-                NextCommand.stoppedQuorum(
-                    AdviceStep.run("start", "--only", name),
-                    "no majority of " + name + " runs, and --only leaves it out",
-                    "the selected services cannot start without it"))
+        .map(name ->
+            NextCommand.stoppedQuorum(
+                AdviceStep.run("start", "--only", name),
+                "no majority of " + name + " runs, and --only leaves it out",
+                "the selected services cannot start without it"))
         .toList();
   }
 

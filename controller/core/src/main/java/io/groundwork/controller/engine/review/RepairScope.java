@@ -141,11 +141,10 @@ final class RepairScope {
   /** Returns the damage that a repair leaves. It is an error where the command was meant to act. */
   List<Finding> remainingDamage() {
     Map<Finding, Level> all = new LinkedHashMap<>(causes);
-    setAside.forEach(
-        each ->
-            all.putIfAbsent(
-                each.withLevel(Level.ERROR),
-                target.hosts().contains(each.host()) ? Level.ERROR : Level.WARNING));
+    setAside.forEach(each ->
+        all.putIfAbsent(
+            each.withLevel(Level.ERROR),
+            target.hosts().contains(each.host()) ? Level.ERROR : Level.WARNING));
     return all.entrySet().stream().map(each -> each.getKey().withLevel(each.getValue())).toList();
   }
 }

@@ -27,23 +27,20 @@ public final class Consequences {
     }
     List<String> members =
         picture.machines().stream()
-            .filter(
-                machine ->
-                    machine.processes().stream()
-                        .anyMatch(process -> process.component().equals(line.component())))
+            .filter(machine ->
+                machine.processes().stream()
+                    .anyMatch(process -> process.component().equals(line.component())))
             .map(MachineCard::name)
             .toList();
     return picture.lines().stream()
-        .filter(
-            other ->
-                ProblemRow.isAbsence(other, line.component()) && members.contains(other.host()))
+        .filter(other ->
+            ProblemRow.isAbsence(other, line.component()) && members.contains(other.host()))
         .reduce((first, last) -> last)
-        .or(
-            () ->
-                picture.lines().stream()
-                    .filter(other -> other.component().equals(line.component()))
-                    .filter(other -> other.kind() == StatusKind.OFFLINE_DIRECTORY)
-                    .findFirst())
+        .or(() ->
+            picture.lines().stream()
+                .filter(other -> other.component().equals(line.component()))
+                .filter(other -> other.kind() == StatusKind.OFFLINE_DIRECTORY)
+                .findFirst())
         .orElse(null);
   }
 

@@ -223,11 +223,10 @@ public final class ConsolePage {
    */
   public List<Runbook> runbooks() {
     return problems.stream()
-        .flatMap(
-            problem ->
-                Stream.concat(
-                    Stream.ofNullable(runbook(problem)),
-                    problem.consequences().stream().map(Runbook::of)))
+        .flatMap(problem ->
+            Stream.concat(
+                Stream.ofNullable(runbook(problem)),
+                problem.consequences().stream().map(Runbook::of)))
         .filter(Objects::nonNull)
         .distinct()
         .toList();

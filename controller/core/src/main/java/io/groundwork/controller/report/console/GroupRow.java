@@ -66,11 +66,10 @@ public record GroupRow(
       List<Object> rows = new ArrayList<>();
       topic
           .byPartition()
-          .forEach(
-              (number, lag) -> {
-                Long was = former.get(number);
-                rows.add(was == null ? List.of(number, lag) : List.of(number, lag, lag - was));
-              });
+          .forEach((number, lag) -> {
+            Long was = former.get(number);
+            rows.add(was == null ? List.of(number, lag) : List.of(number, lag, lag - was));
+          });
       topics.add(List.of(topic.topic(), rows));
     }
     return JsonArrays.of(topics);

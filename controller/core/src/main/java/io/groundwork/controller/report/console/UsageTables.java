@@ -74,9 +74,8 @@ public final class UsageTables {
     Map<String, PartitionCondition> conditions = new HashMap<>();
     topics.forEach(topic -> conditions.put(topic.name(), topic.condition()));
     topics.sort(
-        Comparator.comparing(
-                (TopicRow topic) ->
-                    conditions.getOrDefault(topic.name(), PartitionCondition.IN_SYNC))
+        Comparator.comparing((TopicRow topic) ->
+                conditions.getOrDefault(topic.name(), PartitionCondition.IN_SYNC))
             .thenComparing(TopicRow::isInternal));
   }
 

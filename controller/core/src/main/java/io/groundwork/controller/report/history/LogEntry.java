@@ -79,12 +79,11 @@ public record LogEntry(Map<String, Object> fields) {
 
   static LogEntry of(Map<?, ?> map) {
     Map<String, Object> fields = new java.util.LinkedHashMap<>();
-    map.forEach(
-        (name, value) -> {
-          if (value != null) {
-            fields.put(String.valueOf(name), value);
-          }
-        });
+    map.forEach((name, value) -> {
+      if (value != null) {
+        fields.put(String.valueOf(name), value);
+      }
+    });
     return new LogEntry(fields);
   }
 }

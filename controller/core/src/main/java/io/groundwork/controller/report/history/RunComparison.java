@@ -73,14 +73,13 @@ public record RunComparison(
     Set<Key> all = new LinkedHashSet<>(one.keySet());
     all.addAll(other.keySet());
     return all.stream()
-        .map(
-            key ->
-                new Time(
-                    key.host(),
-                    key.kind(),
-                    key.what(),
-                    one.getOrDefault(key, -1L),
-                    other.getOrDefault(key, -1L)))
+        .map(key ->
+            new Time(
+                key.host(),
+                key.kind(),
+                key.what(),
+                one.getOrDefault(key, -1L),
+                other.getOrDefault(key, -1L)))
         .filter(time -> Math.abs(time.difference()) >= SMALLEST_MILLIS)
         .sorted(Comparator.comparingLong((Time time) -> -Math.abs(time.difference())))
         .limit(SHOWN)
@@ -143,13 +142,12 @@ public record RunComparison(
     Set<Key> all = new LinkedHashSet<>(one.keySet());
     all.addAll(other.keySet());
     return all.stream()
-        .map(
-            key ->
-                new Gate(
-                    key.host(),
-                    key.kind() + ": " + key.what(),
-                    one.getOrDefault(key, ""),
-                    other.getOrDefault(key, "")))
+        .map(key ->
+            new Gate(
+                key.host(),
+                key.kind() + ": " + key.what(),
+                one.getOrDefault(key, ""),
+                other.getOrDefault(key, "")))
         .filter(gate -> !word(gate.first()).equals(word(gate.second())))
         .toList();
   }

@@ -73,17 +73,16 @@ public final class ChangeList {
       }
     }
     List<Change> changes = new ArrayList<>();
-    same.forEach(
-        (key, events) ->
-            changes.add(
-                new Change(
-                    key.component(),
-                    key.phase(),
-                    key.resource(),
-                    key.outcome(),
-                    key.drift(),
-                    events.stream().map(LogEntry::host).distinct().toList(),
-                    versions(events))));
+    same.forEach((key, events) ->
+        changes.add(
+            new Change(
+                key.component(),
+                key.phase(),
+                key.resource(),
+                key.outcome(),
+                key.drift(),
+                events.stream().map(LogEntry::host).distinct().toList(),
+                versions(events))));
     return changes;
   }
 
@@ -98,17 +97,16 @@ public final class ChangeList {
     List<Version> versions = new ArrayList<>();
     alike
         .values()
-        .forEach(
-            these ->
-                versions.add(
-                    new Version(
-                        these.stream().map(LogEntry::host).distinct().toList(),
-                        these.get(0).text("error"),
-                        PageFormat.time(
-                            these.stream().mapToLong(e -> e.number("millis")).max().orElse(0)),
-                        these.get(0).objects("differences").stream()
-                            .map(ChangeList::difference)
-                            .toList())));
+        .forEach(these ->
+            versions.add(
+                new Version(
+                    these.stream().map(LogEntry::host).distinct().toList(),
+                    these.get(0).text("error"),
+                    PageFormat.time(
+                        these.stream().mapToLong(e -> e.number("millis")).max().orElse(0)),
+                    these.get(0).objects("differences").stream()
+                        .map(ChangeList::difference)
+                        .toList())));
     return versions;
   }
 

@@ -27,13 +27,12 @@ public record Failures(
         log.of("failed"),
         log.of("problem").stream().map(Failures::problem).toList(),
         log.of("diagnosis").stream()
-            .map(
-                e ->
-                    new Diagnosis(
-                        e.host(),
-                        e.text("unit"),
-                        e.text("text"),
-                        OtherEvents.of(e, Set.of("unit", "text")).fields()))
+            .map(e ->
+                new Diagnosis(
+                    e.host(),
+                    e.text("unit"),
+                    e.text("text"),
+                    OtherEvents.of(e, Set.of("unit", "text")).fields()))
             .toList(),
         log.of("finding"));
   }

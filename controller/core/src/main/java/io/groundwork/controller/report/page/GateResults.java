@@ -56,9 +56,8 @@ public final class GateResults {
               before == null ? 1 : before.asked() + 1));
     }
     List<Gate> all = new ArrayList<>();
-    gates.forEach(
-        (key, verdicts) ->
-            all.add(new Gate(key.get(0), key.get(1), List.copyOf(verdicts.values()))));
+    gates.forEach((key, verdicts) ->
+        all.add(new Gate(key.get(0), key.get(1), List.copyOf(verdicts.values()))));
     return all;
   }
 }

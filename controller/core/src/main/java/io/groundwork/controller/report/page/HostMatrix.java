@@ -87,14 +87,13 @@ public record HostMatrix(List<String> components, List<Row> rows) {
     }
     all.putAll(hosts);
     List<Row> rows = new ArrayList<>();
-    all.forEach(
-        (host, roles) ->
-            rows.add(
-                new Row(
-                    host.isEmpty() ? "whole cluster" : host,
-                    roles,
-                    state(log, host),
-                    cells(counts.getOrDefault(host, Map.of()), components))));
+    all.forEach((host, roles) ->
+        rows.add(
+            new Row(
+                host.isEmpty() ? "whole cluster" : host,
+                roles,
+                state(log, host),
+                cells(counts.getOrDefault(host, Map.of()), components))));
     return new HostMatrix(List.copyOf(components), rows);
   }
 

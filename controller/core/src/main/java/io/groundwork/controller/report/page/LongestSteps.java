@@ -27,10 +27,9 @@ public final class LongestSteps {
     Map<String, List<WorkSpan>> same = new LinkedHashMap<>();
     spans.stream()
         .filter(span -> KINDS.contains(span.kind()) && span.millis() > 0)
-        .forEach(
-            span ->
-                same.computeIfAbsent(span.kind() + "\0" + span.label(), key -> new ArrayList<>())
-                    .add(span));
+        .forEach(span ->
+            same.computeIfAbsent(span.kind() + "\0" + span.label(), key -> new ArrayList<>())
+                .add(span));
     return same.values().stream()
         .sorted(Comparator.comparingLong((List<WorkSpan> of) -> slowest(of).millis()).reversed())
         .limit(SHOWN)

@@ -146,13 +146,12 @@ public record RunPage(
         long at = at(e);
         boolean settled =
             steps.stream()
-                .anyMatch(
-                    step ->
-                        step.host().equals(e.host())
-                            && step.component().equals(e.text("component"))
-                            && step.what().equals(e.text("phase"))
-                            && at >= step.begin() - SLACK_MILLIS
-                            && at <= step.end() + SLACK_MILLIS);
+                .anyMatch(step ->
+                    step.host().equals(e.host())
+                        && step.component().equals(e.text("component"))
+                        && step.what().equals(e.text("phase"))
+                        && at >= step.begin() - SLACK_MILLIS
+                        && at <= step.end() + SLACK_MILLIS);
         if (settled) {
           add(e, "resource", e.text("resource"), e.text("outcome").equals("stuck"));
         }
@@ -172,9 +171,8 @@ public record RunPage(
           last.remove(e.host());
         }
       }
-      last.forEach(
-          (host, e) ->
-              spans.add(new WorkSpan(host, "open", "", e.text("what"), true, at(e), whole)));
+      last.forEach((host, e) ->
+          spans.add(new WorkSpan(host, "open", "", e.text("what"), true, at(e), whole)));
     }
 
     private long at(LogEntry e) {

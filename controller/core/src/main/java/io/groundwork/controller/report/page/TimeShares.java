@@ -31,11 +31,10 @@ public final class TimeShares {
   /** Returns the shares in the order of a run. Their sum is the whole duration. */
   static List<Share> of(List<WorkSpan> spans, long whole) {
     TreeSet<Long> edges = new TreeSet<>(List.of(0L, whole));
-    spans.forEach(
-        span -> {
-          edges.add(span.begin());
-          edges.add(span.end());
-        });
+    spans.forEach(span -> {
+      edges.add(span.begin());
+      edges.add(span.end());
+    });
     long[] sums = new long[ORDER.size() + 1];
     List<Long> at = List.copyOf(edges);
     for (int i = 1; i < at.size(); i++) {

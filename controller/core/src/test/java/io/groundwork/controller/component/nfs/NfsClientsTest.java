@@ -60,11 +60,10 @@ class NfsClientsTest {
 
   private List<File> dropIns(String host) {
     return cluster.resources("nfs", host).stream()
-        .map(
-            resource ->
-                resource instanceof Unit unit
-                    ? new File(unit.startupFile(), unit.content(), "root", "root", "0644", false)
-                    : resource)
+        .map(resource ->
+            resource instanceof Unit unit
+                ? new File(unit.startupFile(), unit.content(), "root", "root", "0644", false)
+                : resource)
         .filter(resource -> resource instanceof File file && file.path().endsWith("versions.conf"))
         .map(File.class::cast)
         .toList();
@@ -199,14 +198,11 @@ class NfsClientsTest {
     var checks = new NfsComponent().liveChecks(cluster.planContext());
     return FindingText.problems(
         cluster.hosts().stream()
-            .flatMap(
-                host ->
-                    Findings.of(
-                        found ->
-                            checks.run(
-                                moment, new LiveCheck.OnHost(cluster.host(host), queries), found))
-                        .all()
-                        .stream())
+            .flatMap(host ->
+                Findings.of(found ->
+                    checks.run(moment, new LiveCheck.OnHost(cluster.host(host), queries), found))
+                    .all()
+                    .stream())
             .toList());
   }
 
@@ -221,18 +217,17 @@ class NfsClientsTest {
         .mount("10.77.0.1:/srv/a", "/run/groundwork-nfs-7-1/mount", "nfs4", -1);
 
     List<String> found =
-        checkMounts(
-            (host, query) -> {
-              assertThat(host).isEqualTo("other");
-              assertThat(((NfsMountStates.Query) query).paths())
-                  .containsExactly("/a", "/b", "/c", "/d");
-              return new NfsMountStates(
-                  List.of(
-                      new Mount("/a", State.STALE, "Stale file handle"),
-                      new Mount("/b", State.HANGING, "no answer in 10 s"),
-                      new Mount("/c", State.UNKNOWN, "Permission denied"),
-                      new Mount("/d", State.WORKING, "")));
-            });
+        checkMounts((host, query) -> {
+          assertThat(host).isEqualTo("other");
+          assertThat(((NfsMountStates.Query) query).paths())
+              .containsExactly("/a", "/b", "/c", "/d");
+          return new NfsMountStates(
+              List.of(
+                  new Mount("/a", State.STALE, "Stale file handle"),
+                  new Mount("/b", State.HANGING, "no answer in 10 s"),
+                  new Mount("/c", State.UNKNOWN, "Permission denied"),
+                  new Mount("/d", State.WORKING, "")));
+        });
 
     assertThat(found)
         .containsExactly(

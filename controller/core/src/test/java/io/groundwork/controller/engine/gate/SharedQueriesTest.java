@@ -58,11 +58,10 @@ class SharedQueriesTest {
     List<Future<Answer>> later = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       later.add(
-          threads.submit(
-              () -> {
-                started.countDown();
-                return sharedQueries.send("node1", QUERY);
-              }));
+          threads.submit(() -> {
+            started.countDown();
+            return sharedQueries.send("node1", QUERY);
+          }));
     }
     started.await();
     firstLatch.countDown();
@@ -103,10 +102,9 @@ class SharedQueriesTest {
   @Test
   void anExceptionOfTheQueryReachesItsCaller() {
     SharedQueries broken =
-        new SharedQueries(
-            (host, query) -> {
-              throw new IllegalStateException("gone");
-            });
+        new SharedQueries((host, query) -> {
+          throw new IllegalStateException("gone");
+        });
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> broken.ask("node1", QUERY)).hasMessage("gone");
     }

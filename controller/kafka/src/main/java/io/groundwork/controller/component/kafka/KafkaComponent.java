@@ -189,11 +189,10 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   public void preflight(PlanContext planContext, Findings findings) {
     KafkaPreflight.check(planContext, findings);
     Brokers.of(planContext)
-        .ifPresent(
-            brokers -> {
-              new BrokerEdits(planContext, brokers, findings).check();
-              new MigrationChecks(planContext, brokers, findings).check();
-            });
+        .ifPresent(brokers -> {
+          new BrokerEdits(planContext, brokers, findings).check();
+          new MigrationChecks(planContext, brokers, findings).check();
+        });
   }
 
   @Override
@@ -290,10 +289,9 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   @Override
   public List<Gate> stoppedGates(PlanContext planContext, Set<String> hosts) {
     return Brokers.of(planContext)
-        .filter(
-            brokers ->
-                !brokers.metadataStore().needsBroker()
-                    || brokers.ids(hosts).size() < brokers.reachable().size())
+        .filter(brokers ->
+            !brokers.metadataStore().needsBroker()
+                || brokers.ids(hosts).size() < brokers.reachable().size())
         .map(brokers -> List.<Gate>of(new BrokersDeregistered(brokers, brokers.ids(hosts))))
         .orElse(List.of());
   }

@@ -213,14 +213,12 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
     }
     boolean isUpgrade =
         controllers.separate().stream()
-            .anyMatch(
-                controller ->
-                    new InstalledMachine(planContext.facts(controller.host()))
-                        .changesVersion(
-                            Controllers.UNIT,
-                            Broker.NAME,
-                            Controllers.kafka(planContext.inventory(), controller.host())
-                                .version()));
+            .anyMatch(controller ->
+                new InstalledMachine(planContext.facts(controller.host()))
+                    .changesVersion(
+                        Controllers.UNIT,
+                        Broker.NAME,
+                        Controllers.kafka(planContext.inventory(), controller.host()).version()));
     return isUpgrade ? "all controllers must take part when the version changes" : null;
   }
 
@@ -254,26 +252,23 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   public MemberExit exit(PlanContext all, PlanContext rest, Host host) {
     return ControllerRemoval.of(all, rest, host)
         .map(ControllerRemoval::exit)
-        .orElseThrow(
-            () ->
-                new InvalidInputException(
-                    "Kafka controllers",
-                    "an id is neither in the inventory nor known to a running host",
-                    "Set the id in the inventory, or run install first. A host whose data was"
-                        + " deleted has already left its clusters: delete it from the inventory."));
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "Kafka controllers",
+                "an id is neither in the inventory nor known to a running host",
+                "Set the id in the inventory, or run install first. A host whose data was"
+                    + " deleted has already left its clusters: delete it from the inventory."));
   }
 
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return wanted(planContext)
         .flatMap(all -> Controllers.of(planContext, KafkaListeners.of(planContext).afterInstall()))
-        .map(
-            controllers ->
-                List.of(
-                    "Kafka controllers  "
-                        + String.join(
-                            ",",
-                            controllers.reachable().stream().map(Controller::endpoint).toList())))
+        .map(controllers ->
+            List.of(
+                "Kafka controllers  "
+                    + String.join(
+                        ",", controllers.reachable().stream().map(Controller::endpoint).toList())))
         .orElse(List.of());
   }
 

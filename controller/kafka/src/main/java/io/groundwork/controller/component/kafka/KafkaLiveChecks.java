@@ -83,14 +83,12 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     // For both components: an upgrade begins with the controllers, which --only can select alone.
     all.add(
         LiveCheck.EDITS.check(
-            withBrokers(
-                (brokers, queries, findings) ->
-                    StoredSettings.check(planContext, brokers, queries, findings))));
+            withBrokers((brokers, queries, findings) ->
+                StoredSettings.check(planContext, brokers, queries, findings))));
     all.add(
         LiveCheck.VALUES.check(
-            withBrokers(
-                (brokers, queries, findings) ->
-                    new ValuesInForce(planContext, brokers, component).check(queries, findings))));
+            withBrokers((brokers, queries, findings) ->
+                new ValuesInForce(planContext, brokers, component).check(queries, findings))));
     if (component.equals(Broker.NAME)) {
       all.add(LiveCheck.EDITS.check(withBrokers(this::checkEdits)));
       all.add(LiveCheck.MEMBERS.check(withBrokers(this::checkMembers)));
@@ -167,9 +165,8 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
       LibrdkafkaConfig.warnOfNewPasswords(planContext.inventory(), drifted, findings);
     } else {
       Brokers.of(planContext)
-          .ifPresent(
-              all ->
-                  new PropertyEditCheck(planContext, all).reviewControllers(nodeQueries, findings));
+          .ifPresent(all ->
+              new PropertyEditCheck(planContext, all).reviewControllers(nodeQueries, findings));
     }
   }
 
@@ -177,12 +174,11 @@ public record KafkaLiveChecks(PlanContext planContext, String component) impleme
     boolean appliesEdits = HandBackValues.handBack(changes.drifted()).isEmpty();
     ownBrokers()
         .filter(brokers -> appliesEdits)
-        .ifPresent(
-            brokers -> {
-              new OwnershipGuard(planContext, brokers)
-                  .review(changes.isInRun(), changes.queries(), findings);
-              new AnonymousClients(planContext, brokers).check(findings);
-            });
+        .ifPresent(brokers -> {
+          new OwnershipGuard(planContext, brokers)
+              .review(changes.isInRun(), changes.queries(), findings);
+          new AnonymousClients(planContext, brokers).check(findings);
+        });
     if (MigrationState.wanted(planContext.inventory()).hasZooKeeperBrokers()
         && changes.drifted().keySet().stream()
             .anyMatch(each -> each instanceof File file && file.path().equals(Broker.PROPERTIES))) {

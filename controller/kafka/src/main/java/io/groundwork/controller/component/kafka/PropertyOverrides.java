@@ -52,29 +52,25 @@ public final class PropertyOverrides {
   public static List<OverridingValue> find(Map<String, String> wanted, List<Setting> reported) {
     List<OverridingValue> found = new ArrayList<>();
     new TreeMap<>(wanted)
-        .forEach(
-            (property, value) -> {
-              boolean isInstalled =
-                  reported.stream()
-                      .anyMatch(
-                          s ->
-                              s.source() == Source.START
-                                  && s.name().equals(property)
-                                  && agrees(s, property, value));
-              for (String name : namesFor(property, wanted.keySet(), reported)) {
-                reported.stream()
-                    .filter(setting -> setting.name().equals(name))
-                    .sorted(Comparator.comparing(Setting::source))
-                    .takeWhile(setting -> !agrees(setting, property, value))
-                    // Groundwork's own file has values for single listeners.
-                    .filter(
-                        setting ->
-                            setting.source() != Source.START || !isForListener(name, property))
-                    .forEach(
-                        setting ->
-                            found.add(new OverridingValue(setting, property, value, isInstalled)));
-              }
-            });
+        .forEach((property, value) -> {
+          boolean isInstalled =
+              reported.stream()
+                  .anyMatch(s ->
+                      s.source() == Source.START
+                          && s.name().equals(property)
+                          && agrees(s, property, value));
+          for (String name : namesFor(property, wanted.keySet(), reported)) {
+            reported.stream()
+                .filter(setting -> setting.name().equals(name))
+                .sorted(Comparator.comparing(Setting::source))
+                .takeWhile(setting -> !agrees(setting, property, value))
+                // Groundwork's own file has values for single listeners.
+                .filter(
+                    setting -> setting.source() != Source.START || !isForListener(name, property))
+                .forEach(setting ->
+                    found.add(new OverridingValue(setting, property, value, isInstalled)));
+          }
+        });
     return found;
   }
 

@@ -165,9 +165,8 @@ final class ValuesInForce {
     Map<String, String> wanted = new TreeMap<>(ControllerProperties.lines(planContext, controller));
     wanted
         .keySet()
-        .removeIf(
-            name ->
-                !shared.containsKey(name) && !controller.settings().properties().containsKey(name));
+        .removeIf(name ->
+            !shared.containsKey(name) && !controller.settings().properties().containsKey(name));
     return new Member(
         Controllers.NAME,
         controller.host(),

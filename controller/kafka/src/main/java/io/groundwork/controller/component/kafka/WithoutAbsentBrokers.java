@@ -45,10 +45,9 @@ final class WithoutAbsentBrokers {
     }
     boolean isUpgrade =
         brokers.reachable().stream()
-            .anyMatch(
-                broker ->
-                    new InstalledMachine(planContext.facts(broker.host()))
-                        .changesVersion(Broker.UNIT, Broker.NAME, broker.settings().version()));
+            .anyMatch(broker ->
+                new InstalledMachine(planContext.facts(broker.host()))
+                    .changesVersion(Broker.UNIT, Broker.NAME, broker.settings().version()));
     return isUpgrade ? "all brokers must take part when the version changes" : null;
   }
 }

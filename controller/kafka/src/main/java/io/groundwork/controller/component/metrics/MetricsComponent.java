@@ -65,14 +65,11 @@ public final class MetricsComponent implements Component {
     for (MetricsEndpoint endpoint : endpoints) {
       if (endpoint.metrics().setting().equals(setting)) {
         return endpoints.stream()
-            .filter(
-                other ->
-                    !other.component().equals(endpoint.component())
-                        && other.port() == endpoint.port())
+            .filter(other ->
+                !other.component().equals(endpoint.component()) && other.port() == endpoint.port())
             .findFirst()
-            .map(
-                other ->
-                    new Violation("the same port as " + other.metrics().setting(), "another port"))
+            .map(other ->
+                new Violation("the same port as " + other.metrics().setting(), "another port"))
             .orElseGet(() -> PortConflict.check(inventory, host, NAME, endpoint.port()));
       }
     }
@@ -93,10 +90,9 @@ public final class MetricsComponent implements Component {
         new HostRequirements()
             .ports(
                 MetricsEndpoint.all(host).stream()
-                    .map(
-                        e ->
-                            RequiredPort.tcp("the metrics port of " + e.component(), e.port())
-                                .fromClients())
+                    .map(e ->
+                        RequiredPort.tcp("the metrics port of " + e.component(), e.port())
+                            .fromClients())
                     .toList());
     AgentJar jar = jar(host);
     return needsAgent(host)

@@ -57,9 +57,8 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
     Map<String, AccountRenewal> renewals = new TreeMap<>();
     Credentials.users(planContext.inventory()).entrySet().stream()
         .filter(user -> user.getValue().login() == Login.CERTIFICATE)
-        .forEach(
-            user ->
-                renewals.put(user.getKey(), credentials.numbers(user.getKey(), user.getValue())));
+        .forEach(user ->
+            renewals.put(user.getKey(), credentials.numbers(user.getKey(), user.getValue())));
     return renewals;
   }
 
@@ -70,11 +69,10 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
         .lines()
         .map(LINE::matcher)
         .filter(Matcher::matches)
-        .forEach(
-            line ->
-                renewals.put(
-                    CredentialRecord.key(Login.CERTIFICATE, line.group(1)),
-                    new AccountRenewal(0, Integer.parseInt(line.group(2)))));
+        .forEach(line ->
+            renewals.put(
+                CredentialRecord.key(Login.CERTIFICATE, line.group(1)),
+                new AccountRenewal(0, Integer.parseInt(line.group(2)))));
     return CredentialRecord.ofAccounts(renewals);
   }
 
@@ -85,10 +83,8 @@ record AcceptedUsers(Map<String, AccountRenewal> renewals, List<CertificateAutho
         .lines()
         .map(LINE_WITH_ANY_RENEWAL::matcher)
         .filter(Matcher::matches)
-        .filter(
-            line ->
-                !line.group(2)
-                    .equals(wanted.getOrDefault(line.group(1), AccountRenewal.NONE).text()))
+        .filter(line ->
+            !line.group(2).equals(wanted.getOrDefault(line.group(1), AccountRenewal.NONE).text()))
         .map(line -> line.group(1))
         .toList();
   }

@@ -38,13 +38,12 @@ record AuthorityCheck(PlanContext planContext, AuthorityFolder folder, Findings 
               "the cluster has a certificate authority (CA), but there is none in " + folder.path(),
               "without its key, no certificate can be issued",
               underFormerName(encrypted.get(0))
-                  .map(
-                      former ->
-                          "The cluster was renamed, and its CA is still in "
-                              + former.path()
-                              + ". Rename that folder to "
-                              + folder.path()
-                              + ", and run the command again.")
+                  .map(former ->
+                      "The cluster was renamed, and its CA is still in "
+                          + former.path()
+                          + ". Rename that folder to "
+                          + folder.path()
+                          + ", and run the command again.")
                   .orElse(
                       "Copy the folder from the machine on which the cluster was installed, or from a backup"
                           + " (groundwork restore FILE --files DIR), or set components.security.authority."));

@@ -86,14 +86,12 @@ public final class CompanyUsers {
     for (Planned each : plan) {
       if (each.resource() instanceof File file && file.path().equals(PATH)) {
         StartedProperties.parse(file.content())
-            .forEach(
-                (key, subject) -> {
-                  if (installed.stream().anyMatch(subjects -> subjects.containsKey(key))
-                      && installed.stream()
-                          .noneMatch(subjects -> subject.equals(subjects.get(key)))) {
-                    users.add(key.substring(key.indexOf('.') + 1));
-                  }
-                });
+            .forEach((key, subject) -> {
+              if (installed.stream().anyMatch(subjects -> subjects.containsKey(key))
+                  && installed.stream().noneMatch(subjects -> subject.equals(subjects.get(key)))) {
+                users.add(key.substring(key.indexOf('.') + 1));
+              }
+            });
       }
     }
     return List.copyOf(users);

@@ -218,20 +218,18 @@ final class CredentialChange {
     Set<String> gone = new TreeSet<>();
     installed
         .accounts()
-        .forEach(
-            (key, each) -> {
-              if (key.startsWith(prefix) && each.exists()) {
-                gone.add(key.substring(prefix.length()));
-              }
-            });
-    Map<String, AccountRenewal> numbers = new TreeMap<>();
-    listed.forEach(
-        (name, account) -> {
-          if (account.login() == login && Credentials.isComputed(account)) {
-            numbers.put(prefix + name, credentials.numbers(name, account));
-            gone.remove(name);
+        .forEach((key, each) -> {
+          if (key.startsWith(prefix) && each.exists()) {
+            gone.add(key.substring(prefix.length()));
           }
         });
+    Map<String, AccountRenewal> numbers = new TreeMap<>();
+    listed.forEach((name, account) -> {
+      if (account.login() == login && Credentials.isComputed(account)) {
+        numbers.put(prefix + name, credentials.numbers(name, account));
+        gone.remove(name);
+      }
+    });
     if (login == Login.PASSWORD) {
       // Kafka keeps the account of a connector that is not listed, but still exists.
       ClusterAnswer.Accounts kafka = gone.isEmpty() ? null : ask(Map.of()).optional().orElse(null);
@@ -244,10 +242,9 @@ final class CredentialChange {
       }
       // Also accounts that only version 1.2.0 has installed. A repeated run counts none twice.
       Stream.concat(removed().stream(), replaced().stream().filter(this::hasGivenPassword))
-          .filter(
-              name ->
-                  installed.account(prefix + name).exists()
-                      || !installed.accounts().containsKey(prefix + name))
+          .filter(name ->
+              installed.account(prefix + name).exists()
+                  || !installed.accounts().containsKey(prefix + name))
           .forEach(gone::add);
     }
     for (String name : gone) {
@@ -280,14 +277,12 @@ final class CredentialChange {
   CredentialRecord beyondInventory() {
     Map<String, AccountRenewal> numbers = new TreeMap<>();
     Credentials.users(inventory)
-        .forEach(
-            (name, user) -> {
-              AccountRenewal own = credentials.numbers(name, user).withoutFormer();
-              if (Credentials.isComputed(user)
-                  && !own.equals(new AccountRenewal(0, user.renewal()))) {
-                numbers.put(CredentialRecord.key(user.login(), name), own);
-              }
-            });
+        .forEach((name, user) -> {
+          AccountRenewal own = credentials.numbers(name, user).withoutFormer();
+          if (Credentials.isComputed(user) && !own.equals(new AccountRenewal(0, user.renewal()))) {
+            numbers.put(CredentialRecord.key(user.login(), name), own);
+          }
+        });
     return CredentialRecord.ofAccounts(numbers);
   }
 }

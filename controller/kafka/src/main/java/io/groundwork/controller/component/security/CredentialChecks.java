@@ -47,12 +47,11 @@ final class CredentialChecks {
   void checkInventory() {
     checkSecurityRenewal();
     ServiceAccounts.with(Credentials.users(inventory), inventory)
-        .forEach(
-            (name, account) -> {
-              if (Credentials.isComputed(account) && !credentials.isOfComponent(name)) {
-                checkAccount(name, account);
-              }
-            });
+        .forEach((name, account) -> {
+          if (Credentials.isComputed(account) && !credentials.isOfComponent(name)) {
+            checkAccount(name, account);
+          }
+        });
   }
 
   private void checkSecurityRenewal() {
@@ -127,10 +126,9 @@ final class CredentialChecks {
     Set<String> removed = change.removed();
     List<String> missed =
         change.ask(Map.of()).map(ClusterAnswer.Accounts::states).orElse(Map.of()).keySet().stream()
-            .filter(
-                each ->
-                    each.startsWith(user + ConnectNames.ACCOUNT_PREFIX)
-                        || each.equals(user + ConnectNames.WORKERS_ACCOUNT))
+            .filter(each ->
+                each.startsWith(user + ConnectNames.ACCOUNT_PREFIX)
+                    || each.equals(user + ConnectNames.WORKERS_ACCOUNT))
             .map(each -> each.substring(user.length()))
             .filter(name -> !change.listed().containsKey(name) && !removed.contains(name))
             .sorted()
@@ -246,9 +244,8 @@ final class CredentialChecks {
         || followsInterruptedRenewal(change)
         || hasOtherKey
         || ServiceAccounts.with(Map.of(), inventory).entrySet().stream()
-            .anyMatch(
-                each ->
-                    replaced.contains(each.getKey()) || isRaised(each.getKey(), each.getValue()));
+            .anyMatch(each ->
+                replaced.contains(each.getKey()) || isRaised(each.getKey(), each.getValue()));
   }
 
   /**
@@ -258,12 +255,11 @@ final class CredentialChecks {
   private boolean followsInterruptedRenewal(CredentialChange change) {
     boolean hasStartedWorker =
         ServiceAccounts.components(inventory).stream()
-            .anyMatch(
-                service ->
-                    change.hostsWith(service).stream()
-                        .map(host -> planContext.facts().getOrDefault(host, Facts.NONE))
-                        .anyMatch(
-                            facts -> new InstalledMachine(facts).hasStarted(service + ".service")));
+            .anyMatch(service ->
+                change.hostsWith(service).stream()
+                    .map(host -> planContext.facts().getOrDefault(host, Facts.NONE))
+                    .anyMatch(
+                        facts -> new InstalledMachine(facts).hasStarted(service + ".service")));
     return !change.setsPasswords()
         && hasStartedWorker
         && Credentials.startedRenewals(planContext).stream()

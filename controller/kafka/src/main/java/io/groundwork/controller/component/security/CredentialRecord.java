@@ -245,16 +245,9 @@ record CredentialRecord(
             && accounts.values().stream().allMatch(each -> history(each).isEmpty());
     lines.add("generation=" + generation + " renewal=" + renewal + " base=" + base);
     new TreeMap<>(accounts)
-        .forEach(
-            (key, each) ->
-                lines.add(
-                    "account="
-                        + each.deletions()
-                        + " "
-                        + each.renewal()
-                        + history(each)
-                        + " "
-                        + key));
+        .forEach((key, each) ->
+            lines.add(
+                "account=" + each.deletions() + " " + each.renewal() + history(each) + " " + key));
     new TreeSet<>(used).forEach(each -> lines.add(USED + each));
     new TreeSet<>(retired).forEach(each -> lines.add(RETIRED + each));
     new TreeMap<>(reinstatements)

@@ -108,19 +108,18 @@ public final class Credentials {
   static Map<String, String> givenPasswords(Inventory inventory) {
     Map<String, String> given = new TreeMap<>();
     ServiceAccounts.with(users(inventory), inventory)
-        .forEach(
-            (name, account) -> {
-              if (account.login() == Login.PASSWORD && account.password() != null) {
-                try {
-                  UserPasswords key = AuthorityFolder.of(inventory).passwords();
-                  given.put(
-                      name,
-                      CredentialChange.GIVEN + key.fingerprint(name, account.password().reveal()));
-                } catch (IOException e) {
-                  throw new IllegalStateException("cannot read the key of the passwords", e);
-                }
-              }
-            });
+        .forEach((name, account) -> {
+          if (account.login() == Login.PASSWORD && account.password() != null) {
+            try {
+              UserPasswords key = AuthorityFolder.of(inventory).passwords();
+              given.put(
+                  name,
+                  CredentialChange.GIVEN + key.fingerprint(name, account.password().reveal()));
+            } catch (IOException e) {
+              throw new IllegalStateException("cannot read the key of the passwords", e);
+            }
+          }
+        });
     return given;
   }
 

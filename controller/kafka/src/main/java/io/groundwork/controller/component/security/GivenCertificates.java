@@ -90,13 +90,11 @@ public final class GivenCertificates {
     return inventory.with(SecuritySettings.NAME).stream()
         .findFirst()
         .map(GivenCertificates::setting)
-        .map(
-            setting ->
-                new GivenCertificates(
-                    LocalPaths.resolve(
-                            setting, inventory.file().toAbsolutePath().resolveSibling(""))
-                        .toAbsolutePath()
-                        .normalize()));
+        .map(setting ->
+            new GivenCertificates(
+                LocalPaths.resolve(setting, inventory.file().toAbsolutePath().resolveSibling(""))
+                    .toAbsolutePath()
+                    .normalize()));
   }
 
   private static @Nullable String setting(Host host) {
@@ -267,10 +265,9 @@ public final class GivenCertificates {
     Pkcs12File store = Pkcs12File.read(file, file(host, "password"));
     X509Certificate own =
         Certificates.forKey(store.key(), store.certificates())
-            .orElseThrow(
-                () ->
-                    new UnusableFileException(
-                        file, "has no certificate for its key", "export it again"));
+            .orElseThrow(() ->
+                new UnusableFileException(
+                    file, "has no certificate for its key", "export it again"));
     ServerChain chain =
         ServerChain.of(file, own, store.certificates(), trusted().certificates(), id_kp_serverAuth);
     return new Issued(
@@ -290,12 +287,11 @@ public final class GivenCertificates {
     List<X509Certificate> given = Certificates.read(file);
     X509Certificate own =
         Certificates.forKey(key, given)
-            .orElseThrow(
-                () ->
-                    new UnusableFileException(
-                        keyFile,
-                        "does not belong to " + file.getFileName(),
-                        "use the key of the request"));
+            .orElseThrow(() ->
+                new UnusableFileException(
+                    keyFile,
+                    "does not belong to " + file.getFileName(),
+                    "use the key of the request"));
     ServerChain chain =
         ServerChain.of(file, own, given, trusted().certificates(), id_kp_serverAuth);
     PemFile written = PemFile.read(keyFile);

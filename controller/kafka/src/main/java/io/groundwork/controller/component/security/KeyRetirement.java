@@ -212,10 +212,9 @@ public final class KeyRetirement implements LiveStages {
   private @Nullable Obstacle absentMembers(ClusterKeys keys, PlanContext planContext) {
     List<String> absent =
         keys.members().stream()
-            .filter(
-                host ->
-                    !planContext.facts().containsKey(host)
-                        || planContext.hostsLeftDown().contains(host))
+            .filter(host ->
+                !planContext.facts().containsKey(host)
+                    || planContext.hostsLeftDown().contains(host))
             .toList();
     if (!absent.isEmpty()) {
       return new Obstacle(
@@ -242,11 +241,10 @@ public final class KeyRetirement implements LiveStages {
     return plan.availabilityRisks().stream()
         .filter(risk -> risk.level() == Level.ERROR)
         .findFirst()
-        .map(
-            risk ->
-                new Obstacle(
-                    "all members must restart, which is not safe now: " + risk.seen(),
-                    risk.action() + " Then run install."))
+        .map(risk ->
+            new Obstacle(
+                "all members must restart, which is not safe now: " + risk.seen(),
+                risk.action() + " Then run install."))
         .orElse(null);
   }
 

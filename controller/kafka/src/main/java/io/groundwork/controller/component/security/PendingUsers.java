@@ -30,16 +30,15 @@ public final class PendingUsers {
     Credentials.of(planContext)
         .installed()
         .accounts()
-        .forEach(
-            (key, each) -> {
-              if (key.startsWith(prefix) && each.exists()) {
-                String name = key.substring(prefix.length());
-                UserSettings user = listed.get(name);
-                if (user == null || user.login() != Login.CERTIFICATE) {
-                  unlisted.put(name, Login.CERTIFICATE.word());
-                }
-              }
-            });
+        .forEach((key, each) -> {
+          if (key.startsWith(prefix) && each.exists()) {
+            String name = key.substring(prefix.length());
+            UserSettings user = listed.get(name);
+            if (user == null || user.login() != Login.CERTIFICATE) {
+              unlisted.put(name, Login.CERTIFICATE.word());
+            }
+          }
+        });
     return unlisted.entrySet().stream()
         .map(each -> refusal(each.getKey(), each.getValue()))
         .toList();
@@ -65,12 +64,11 @@ public final class PendingUsers {
     Set<String> users = new TreeSet<>();
     if (!change.setsPasswords()) {
       Credentials.users(planContext.inventory())
-          .forEach(
-              (name, user) -> {
-                if (user.login() == Login.PASSWORD && hasNewPassword(planContext, name, user)) {
-                  users.add(name);
-                }
-              });
+          .forEach((name, user) -> {
+            if (user.login() == Login.PASSWORD && hasNewPassword(planContext, name, user)) {
+              users.add(name);
+            }
+          });
     }
     for (Host broker : change.leftOut(EncryptedServices.BROKER)) {
       planContext

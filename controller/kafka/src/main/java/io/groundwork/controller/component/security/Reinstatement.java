@@ -70,10 +70,9 @@ record Reinstatement(PlanContext planContext, Findings findings) {
     Map<String, String> given = change.givenPasswords();
     List<String> retired =
         change.set().stream()
-            .filter(
-                name ->
-                    given.containsKey(name)
-                        && credentials.installed().retired().contains(given.get(name)))
+            .filter(name ->
+                given.containsKey(name)
+                    && credentials.installed().retired().contains(given.get(name)))
             .toList();
     Stream<String> options =
         Stream.concat(planContext.inventory().reinstated().stream(), retired.stream())
@@ -94,27 +93,26 @@ record Reinstatement(PlanContext planContext, Findings findings) {
               advice));
     }
     named(planContext.inventory())
-        .forEach(
-            (name, user) -> {
-              if (!change.setsAllPasswords()) {
-                refuse(
-                    name,
-                    "this run leaves Kafka's users out",
-                    "Run install without --only and --limit.");
-              } else if (Credentials.isComputed(user)
-                  && credentials.numbers(name, user).reinstated() == null) {
-                refuse(
-                    name,
-                    "the hosts know no computed password to return to",
-                    "Restore the user's former password or renewal in the inventory, or omit the option.");
-              } else if (given.containsKey(name)
-                  && !credentials.installed().used().contains(given.get(name))) {
-                refuse(
-                    name,
-                    "the hosts do not know security.users." + name + ".password as a former one",
-                    "Correct its value. To set a new password, omit the option.");
-              }
-            });
+        .forEach((name, user) -> {
+          if (!change.setsAllPasswords()) {
+            refuse(
+                name,
+                "this run leaves Kafka's users out",
+                "Run install without --only and --limit.");
+          } else if (Credentials.isComputed(user)
+              && credentials.numbers(name, user).reinstated() == null) {
+            refuse(
+                name,
+                "the hosts know no computed password to return to",
+                "Restore the user's former password or renewal in the inventory, or omit the option.");
+          } else if (given.containsKey(name)
+              && !credentials.installed().used().contains(given.get(name))) {
+            refuse(
+                name,
+                "the hosts do not know security.users." + name + ".password as a former one",
+                "Correct its value. To set a new password, omit the option.");
+          }
+        });
   }
 
   private void refuse(String name, String why, String action) {

@@ -37,10 +37,9 @@ final class RetiredByPlan {
     if (!retired.isEmpty()) {
       sentences.add("This retires " + String.join(", ", retired) + ".");
     }
-    reinstated.forEach(
-        name ->
-            sentences.add(
-                "The former password of " + name + " will be valid again, with every copy of it."));
+    reinstated.forEach(name ->
+        sentences.add(
+            "The former password of " + name + " will be valid again, with every copy of it."));
     return sentences;
   }
 
@@ -61,12 +60,11 @@ final class RetiredByPlan {
     if (unnamed > 0) {
       change
           .givenPasswords()
-          .forEach(
-              (name, secret) -> {
-                if (!names.contains(name) && !before.used().contains(secret)) {
-                  retired.add("any present password of " + name);
-                }
-              });
+          .forEach((name, secret) -> {
+            if (!names.contains(name) && !before.used().contains(secret)) {
+              retired.add("any present password of " + name);
+            }
+          });
       retired.add("every given password that this inventory lacks (" + unnamed + ")");
     }
     return retired;
@@ -77,14 +75,13 @@ final class RetiredByPlan {
     Set<String> names = new TreeSet<>();
     before
         .accounts()
-        .forEach(
-            (key, numbers) -> {
-              if (key.startsWith(prefix)
-                  && numbers.exists()
-                  && !numbers.text().equals(after.account(key).text())) {
-                names.add(key.substring(prefix.length()));
-              }
-            });
+        .forEach((key, numbers) -> {
+          if (key.startsWith(prefix)
+              && numbers.exists()
+              && !numbers.text().equals(after.account(key).text())) {
+            names.add(key.substring(prefix.length()));
+          }
+        });
     return names;
   }
 

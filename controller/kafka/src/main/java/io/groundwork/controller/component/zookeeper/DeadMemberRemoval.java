@@ -44,12 +44,11 @@ public record DeadMemberRemoval(Ensemble rest, Member gone, ServerLists lists) {
     return id == null
         ? Optional.empty()
         : Ensemble.of(planContext)
-            .map(
-                rest ->
-                    new DeadMemberRemoval(
-                        rest,
-                        new Member(host, id, settings, ZooKeeperListeners.of(planContext), false),
-                        ServerLists.of(planContext, rest)));
+            .map(rest ->
+                new DeadMemberRemoval(
+                    rest,
+                    new Member(host, id, settings, ZooKeeperListeners.of(planContext), false),
+                    ServerLists.of(planContext, rest)));
   }
 
   /**

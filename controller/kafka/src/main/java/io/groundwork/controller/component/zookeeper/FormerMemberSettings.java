@@ -129,12 +129,11 @@ public record FormerMemberSettings(
             "the ensemble has observers, but with Groundwork every member votes",
             "Remove them from the server lines, or make them participants");
       }
-      properties.forEach(
-          (name, value) -> {
-            if (name.startsWith("server.") && ServerLine.parse(value) == null) {
-              refuse(name + " is not of the form ADDRESS:PORT:PORT", "Give it one address");
-            }
-          });
+      properties.forEach((name, value) -> {
+        if (name.startsWith("server.") && ServerLine.parse(value) == null) {
+          refuse(name + " is not of the form ADDRESS:PORT:PORT", "Give it one address");
+        }
+      });
     }
 
     private @Nullable ServerLine ownLine(@Nullable Integer id, Map<Integer, ServerLine> lines) {

@@ -66,10 +66,9 @@ public record Member(
   /** Returns the queries for the member's state, one for each port at which it may answer. */
   List<NodeQuery.Srvr> srvr() {
     return listeners.ports(host).stream()
-        .map(
-            port ->
-                new NodeQuery.Srvr(
-                    host.address(), port, listeners.isReachedEncrypted(), srvrMillis(listeners)))
+        .map(port ->
+            new NodeQuery.Srvr(
+                host.address(), port, listeners.isReachedEncrypted(), srvrMillis(listeners)))
         .toList();
   }
 

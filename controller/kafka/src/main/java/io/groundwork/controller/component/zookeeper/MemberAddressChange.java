@@ -27,10 +27,9 @@ record MemberAddressChange(PlanContext planContext, Ensemble ensemble) {
         .map(each -> RunningMember.of(planContext.facts(each.host())))
         .filter(RunningMember::isListening)
         .map(running -> running.addressesOf(member.id()))
-        .anyMatch(
-            at ->
-                at.size() == 2
-                    && !(at.get(0).leadsTo(peer, facts) && at.get(1).leadsTo(election, facts)));
+        .anyMatch(at ->
+            at.size() == 2
+                && !(at.get(0).leadsTo(peer, facts) && at.get(1).leadsTo(election, facts)));
   }
 
   void check(Findings findings) {

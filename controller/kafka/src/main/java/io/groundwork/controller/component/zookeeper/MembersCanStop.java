@@ -72,13 +72,12 @@ record MembersCanStop(VotingViews votingViews, Set<String> stopping) implements 
     Member asker = askers.get(0);
     votingViews
         .unlistedMembers()
-        .forEach(
-            (id, address) -> {
-              NodeQuery.Srvr query = asker.srvrAt(address);
-              if (SrvrReply.of(nodeQueries.ask(asker.name(), query)).isServing()) {
-                others.put(id, query.host());
-              }
-            });
+        .forEach((id, address) -> {
+          NodeQuery.Srvr query = asker.srvrAt(address);
+          if (SrvrReply.of(nodeQueries.ask(asker.name(), query)).isServing()) {
+            others.put(id, query.host());
+          }
+        });
   }
 
   private Verdict evaluate(Map<Integer, String> others, Map<Integer, String> losing) {

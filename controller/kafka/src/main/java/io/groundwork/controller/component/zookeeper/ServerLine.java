@@ -47,14 +47,13 @@ record ServerLine(
   /** Returns the lines among the properties that can be parsed, by id. */
   static SortedMap<Integer, ServerLine> all(Map<String, String> properties) {
     SortedMap<Integer, ServerLine> lines = new TreeMap<>();
-    properties.forEach(
-        (name, value) -> {
-          Matcher id = NAME.matcher(name);
-          ServerLine line = id.matches() ? parse(value) : null;
-          if (line != null) {
-            lines.put(Integer.valueOf(id.group(1)), line);
-          }
-        });
+    properties.forEach((name, value) -> {
+      Matcher id = NAME.matcher(name);
+      ServerLine line = id.matches() ? parse(value) : null;
+      if (line != null) {
+        lines.put(Integer.valueOf(id.group(1)), line);
+      }
+    });
     return lines;
   }
 

@@ -162,13 +162,12 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
   public void preflight(PlanContext planContext, Findings findings) {
     ZooKeeperPreflight.check(planContext, findings);
     Ensemble.of(planContext)
-        .ifPresent(
-            ensemble -> {
-              new FormerMemberChecks(planContext, ensemble).checkTakeover(findings);
-              MembershipChange.of(planContext, ensemble).check(findings);
-              EncryptionChange.of(planContext, ensemble).check(findings);
-              new MemberAddressChange(planContext, ensemble).check(findings);
-            });
+        .ifPresent(ensemble -> {
+          new FormerMemberChecks(planContext, ensemble).checkTakeover(findings);
+          MembershipChange.of(planContext, ensemble).check(findings);
+          EncryptionChange.of(planContext, ensemble).check(findings);
+          new MemberAddressChange(planContext, ensemble).check(findings);
+        });
   }
 
   @Override
@@ -211,11 +210,9 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
     }
     boolean isUpgrade =
         ensemble.reachable().stream()
-            .anyMatch(
-                member ->
-                    new InstalledMachine(planContext.facts(member.host()))
-                        .changesVersion(
-                            ZooKeeper.UNIT, ZooKeeper.NAME, member.settings().version()));
+            .anyMatch(member ->
+                new InstalledMachine(planContext.facts(member.host()))
+                    .changesVersion(ZooKeeper.UNIT, ZooKeeper.NAME, member.settings().version()));
     return isUpgrade ? "all ZooKeeper members must take part when the version changes" : null;
   }
 
@@ -223,10 +220,8 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
   public @Nullable String changeSinceTakeover(
       PlanContext planContext, Host host, FormerMember former) {
     return Ensemble.of(planContext)
-        .map(
-            all ->
-                new FormerMemberChecks(planContext, all)
-                    .changeSince(all.memberOn(host.name()), former))
+        .map(all ->
+            new FormerMemberChecks(planContext, all).changeSince(all.memberOn(host.name()), former))
         .orElse(null);
   }
 
@@ -253,11 +248,10 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
   public List<Stage> stages(PlanContext planContext) {
     List<Stage> steps = new ArrayList<>();
     Ensemble.of(planContext)
-        .ifPresent(
-            ensemble -> {
-              steps.addAll(MembershipChange.of(planContext, ensemble).stages());
-              steps.addAll(EncryptionChange.of(planContext, ensemble).stages());
-            });
+        .ifPresent(ensemble -> {
+          steps.addAll(MembershipChange.of(planContext, ensemble).stages());
+          steps.addAll(EncryptionChange.of(planContext, ensemble).stages());
+        });
     return steps;
   }
 

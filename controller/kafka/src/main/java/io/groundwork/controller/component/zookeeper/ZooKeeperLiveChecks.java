@@ -51,16 +51,15 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
     if (unlisted.size() == 1
         && ensemble.members().stream()
             .allMatch(member -> SrvrReply.of(member, nodeQueries).mode().equals("follower"))) {
-      unlisted.forEach(
-          (id, address) ->
-              findings.add(
-                  Finding.error(
-                      null,
-                      ZooKeeperChecklist.ZOOKEEPER_MEMBERS,
-                      "ZooKeeper's leader is member %d at %s, which is not in the inventory"
-                          .formatted(id, address),
-                      "the others cannot drop the member that they follow",
-                      "Put the host back with its role and id, and run groundwork remove --host NAME (with --role zookeeper if its other roles stay). Then delete it from the inventory.")));
+      unlisted.forEach((id, address) ->
+          findings.add(
+              Finding.error(
+                  null,
+                  ZooKeeperChecklist.ZOOKEEPER_MEMBERS,
+                  "ZooKeeper's leader is member %d at %s, which is not in the inventory"
+                      .formatted(id, address),
+                  "the others cannot drop the member that they follow",
+                  "Put the host back with its role and id, and run groundwork remove --host NAME (with --role zookeeper if its other roles stay). Then delete it from the inventory.")));
     }
   }
 
@@ -69,10 +68,8 @@ record ZooKeeperLiveChecks(PlanContext planContext) implements LiveChecks {
     Facts facts = planContext.facts(on.host());
     if (!facts.isListening(ZooKeeper.UNIT) && MemberData.of(on.host(), facts).gone().isEmpty()) {
       Ensemble.of(planContext)
-          .flatMap(
-              all ->
-                  new TransactionLogs(planContext, all)
-                      .lostEverywhere(all.memberOn(on.host().name())))
+          .flatMap(all ->
+              new TransactionLogs(planContext, all).lostEverywhere(all.memberOn(on.host().name())))
           .ifPresent(findings::add);
     }
   }

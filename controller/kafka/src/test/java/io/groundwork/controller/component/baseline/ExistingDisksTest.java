@@ -110,12 +110,11 @@ class ExistingDisksTest {
 
     assertThat(cluster.preflight("baseline"))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.seen()).contains("not blank", "ext4 on /dev/mapper/vg-data", UUID);
-              assertThat(finding.action())
-                  .containsSubsequence("{uuid: " + UUID + ", mount: /data}", "wipefs");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.seen()).contains("not blank", "ext4 on /dev/mapper/vg-data", UUID);
+          assertThat(finding.action())
+              .containsSubsequence("{uuid: " + UUID + ", mount: /data}", "wipefs");
+        });
   }
 
   @Test

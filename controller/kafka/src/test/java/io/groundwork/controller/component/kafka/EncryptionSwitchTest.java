@@ -260,10 +260,9 @@ class EncryptionSwitchTest {
     Supplier<List<Finding>> errors =
         () ->
             FindingText.errors(
-                Findings.of(
-                        all ->
-                            PlanContextBuilder.component("security")
-                                .preflight(cluster.planContext(renamed), all))
+                Findings.of(all ->
+                        PlanContextBuilder.component("security")
+                            .preflight(cluster.planContext(renamed), all))
                     .all());
 
     assertThat(errors.get())

@@ -48,13 +48,12 @@ class UnlistedMembersTest {
     assertThat(readiness(List.of(0, 1))).isEmpty();
     assertThat(readiness(List.of(0, 1, 2)))
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.level()).isEqualTo(Level.WARNING);
-              assertThat(found.seen())
-                  .isEqualTo("the cluster has the brokers [2], which are not in the inventory");
-              assertThat(found.action()).contains("groundwork remove --host");
-            });
+        .satisfies(found -> {
+          assertThat(found.level()).isEqualTo(Level.WARNING);
+          assertThat(found.seen())
+              .isEqualTo("the cluster has the brokers [2], which are not in the inventory");
+          assertThat(found.action()).contains("groundwork remove --host");
+        });
   }
 
   private List<Finding> readiness(List<Integer> registered) {

@@ -37,12 +37,11 @@ class ValuesInForceTest {
     cluster.set("/components/kafka/properties", properties);
     cluster
         .hosts()
-        .forEach(
-            host ->
-                cluster
-                    .facts(host)
-                    .listener(9092, "kafka.service")
-                    .listener(9093, "kafka-controller.service"));
+        .forEach(host ->
+            cluster
+                .facts(host)
+                .listener(9092, "kafka.service")
+                .listener(9093, "kafka-controller.service"));
     Findings findings = new Findings();
     NodeQueries nodes =
         (host, query) -> {

@@ -113,11 +113,10 @@ class AuthorityReplacementTest {
     removeFormer();
     assertThat(errors())
         .hasSize(6)
-        .allSatisfy(
-            error -> {
-              assertThat(error.level()).isEqualTo(Level.ERROR);
-              assertThat(error.action()).contains("put them back");
-            });
+        .allSatisfy(error -> {
+          assertThat(error.level()).isEqualTo(Level.ERROR);
+          assertThat(error.action()).contains("put them back");
+        });
   }
 
   @Test

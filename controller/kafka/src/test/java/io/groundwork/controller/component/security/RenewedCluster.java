@@ -103,21 +103,18 @@ final class RenewedCluster implements NodeQueries {
     security.checkPlan(planContext, plan, this, findings);
     List<Finding> own =
         findings.all().stream()
-            .filter(
-                each ->
-                    Set.of("retired-credentials", "renewal-scope", "secret-in-git")
-                        .contains(each.id()))
+            .filter(each ->
+                Set.of("retired-credentials", "renewal-scope", "secret-in-git").contains(each.id()))
             .toList();
     recorded.clear();
     question = String.join(" ", security.consequences(planContext, plan, this));
     if (own.stream().noneMatch(each -> each.level() == Level.ERROR)) {
       security
           .records(planContext, plan, this)
-          .forEach(
-              (host, record) -> {
-                recorded.add(host);
-                hosts.facts(host).file(CredentialRecord.REQUEST, ((File) record).content().strip());
-              });
+          .forEach((host, record) -> {
+            recorded.add(host);
+            hosts.facts(host).file(CredentialRecord.REQUEST, ((File) record).content().strip());
+          });
       plan.stream().filter(each -> !isKilled).forEach(this::apply);
     }
     return own;
@@ -153,10 +150,9 @@ final class RenewedCluster implements NodeQueries {
       for (Phase phase : leavesAccounts ? ClusterAccounts.leaveToInstall(planContext, all) : all) {
         phase
             .resourcesByHost()
-            .forEach(
-                (host, resources) ->
-                    resources.forEach(
-                        each -> plan.add(new Planned(host, component, each, drift(each)))));
+            .forEach((host, resources) ->
+                resources.forEach(
+                    each -> plan.add(new Planned(host, component, each, drift(each)))));
       }
     }
     return plan;
@@ -174,10 +170,8 @@ final class RenewedCluster implements NodeQueries {
       accounts
           .passwords()
           .keySet()
-          .forEach(
-              name ->
-                  drift.compare(
-                      "user " + name, present.getOrDefault("user " + name, ""), "granted"));
+          .forEach(name ->
+              drift.compare("user " + name, present.getOrDefault("user " + name, ""), "granted"));
       kafka.keySet().stream()
           .filter(name -> !accounts.onlyAdds())
           .filter(name -> !accounts.passwords().containsKey(name) && !spared.contains(name))
@@ -205,11 +199,9 @@ final class RenewedCluster implements NodeQueries {
 
   private Map<String, String> accounts(Map<String, String> tried) {
     Map<String, String> present = new TreeMap<>();
-    kafka.forEach(
-        (name, password) ->
-            present.put(
-                "user " + name,
-                password.equals(tried.get(name)) ? "granted" : "has another password"));
+    kafka.forEach((name, password) ->
+        present.put(
+            "user " + name, password.equals(tried.get(name)) ? "granted" : "has another password"));
     return present;
   }
 

@@ -111,11 +111,10 @@ class ZooKeeperEditTest {
   void brokersAreNotHandedToAnEmptyEnsemble() {
     cluster
         .hosts()
-        .forEach(
-            host ->
-                cluster
-                    .set("/hosts/" + host + "/roles", "[kafka]")
-                    .remove("/hosts/" + host + "/zookeeper"));
+        .forEach(host ->
+            cluster
+                .set("/hosts/" + host + "/roles", "[kafka]")
+                .remove("/hosts/" + host + "/zookeeper"));
     cluster.set("/hosts/new", "{address: 10.77.0.20, roles: [zookeeper], zookeeper: {id: 7}}");
     assertThat(problems())
         .hasSize(3)

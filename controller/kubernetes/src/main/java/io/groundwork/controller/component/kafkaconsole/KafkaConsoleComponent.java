@@ -110,11 +110,10 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
     return given != null
         ? given
         : KubernetesKafka.endpoint(inventory)
-            .orElseGet(
-                () ->
-                    PodPlacement.of(inventory, "kafka").hosts().stream()
-                        .map(KafkaConsoleComponent::broker)
-                        .collect(Collectors.joining(",")));
+            .orElseGet(() ->
+                PodPlacement.of(inventory, "kafka").hosts().stream()
+                    .map(KafkaConsoleComponent::broker)
+                    .collect(Collectors.joining(",")));
   }
 
   private static String broker(Host host) {
@@ -170,15 +169,14 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
     List<ManifestFile> manifests = manifests(planContext.inventory());
     return WorkloadPhases.controlPlane(planContext)
         .filter(host -> !manifests.isEmpty())
-        .map(
-            host ->
-                List.of(
-                    WorkloadPhases.apply(
-                        planContext,
-                        NAME,
-                        host,
-                        manifests,
-                        List.of(ready(planContext.inventory(), host)))))
+        .map(host ->
+            List.of(
+                WorkloadPhases.apply(
+                    planContext,
+                    NAME,
+                    host,
+                    manifests,
+                    List.of(ready(planContext.inventory(), host)))))
         .orElse(List.of());
   }
 

@@ -80,13 +80,12 @@ final class ClusterValidation {
     settings.check(ClusterValidation::taints, "taints");
     nodes.stream()
         .filter(host -> !KubeNode.nodeName(host).matches(NODE))
-        .forEach(
-            host ->
-                problems.error(
-                    host.name() + " is not a valid name for a node",
-                    "use letters, digits and hyphens",
-                    "hosts",
-                    host.name()));
+        .forEach(host ->
+            problems.error(
+                host.name() + " is not a valid name for a node",
+                "use letters, digits and hyphens",
+                "hosts",
+                host.name()));
   }
 
   private static KubeadmSettings of(Host host) {

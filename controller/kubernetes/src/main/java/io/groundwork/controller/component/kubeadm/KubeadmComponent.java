@@ -183,25 +183,20 @@ public final class KubeadmComponent
     return LiveChecks.of(
         formerEtcd,
         new ChartChecks(planContext).changes(),
-        LiveCheck.MEMBERS.check(
-            (queries, findings) ->
-                new VirtualAddress(planContext, cluster).checkFree(queries, findings)),
+        LiveCheck.MEMBERS.check((queries, findings) ->
+            new VirtualAddress(planContext, cluster).checkFree(queries, findings)),
         LiveCheck.CHANGES.check(
             (changes, findings) -> checkUpgrade(planContext, changes, findings)),
         LiveCheck.WORK.check(
             (queries, findings) -> NodeTaints.check(planContext, cluster, queries, findings)),
-        LiveCheck.WORK.check(
-            (queries, findings) ->
-                NodeSettings.checkKubelets(planContext, cluster, queries, findings)),
+        LiveCheck.WORK.check((queries, findings) ->
+            NodeSettings.checkKubelets(planContext, cluster, queries, findings)),
         LiveCheck.EDITS.check(
             (queries, findings) -> ManifestChecks.check(planContext, queries, findings)),
-        LiveCheck.READINESS.check(
-            (queries, findings) ->
-                new NetworkHealth(planContext, cluster, queries).checkCluster(findings)),
-        LiveCheck.HOST_HEALTH.check(
-            (on, findings) ->
-                new NetworkHealth(planContext, cluster, on.queries())
-                    .checkNode(on.host(), findings)));
+        LiveCheck.READINESS.check((queries, findings) ->
+            new NetworkHealth(planContext, cluster, queries).checkCluster(findings)),
+        LiveCheck.HOST_HEALTH.check((on, findings) ->
+            new NetworkHealth(planContext, cluster, on.queries()).checkNode(on.host(), findings)));
   }
 
   /** Commands that leave a pending upgrade out are not concerned. */
@@ -240,13 +235,12 @@ public final class KubeadmComponent
   public List<Stage> stages(PlanContext planContext) {
     List<Stage> work = new ArrayList<>();
     KubernetesCluster.of(planContext)
-        .ifPresent(
-            cluster -> {
-              work.addAll(new ClusterCertificates(planContext, cluster).maintenance());
-              NodeSettings.maintenance(planContext, cluster).ifPresent(work::add);
-              new RuntimeUpgrade(planContext, cluster).maintenance().ifPresent(work::add);
-              new ClusterUpgrade(planContext, cluster).maintenance().ifPresent(work::add);
-            });
+        .ifPresent(cluster -> {
+          work.addAll(new ClusterCertificates(planContext, cluster).maintenance());
+          NodeSettings.maintenance(planContext, cluster).ifPresent(work::add);
+          new RuntimeUpgrade(planContext, cluster).maintenance().ifPresent(work::add);
+          new ClusterUpgrade(planContext, cluster).maintenance().ifPresent(work::add);
+        });
     return work;
   }
 
@@ -363,9 +357,8 @@ public final class KubeadmComponent
   @Override
   public List<String> endpoints(PlanContext planContext) {
     return KubernetesCluster.of(planContext)
-        .map(
-            cluster ->
-                List.of("Kubernetes " + cluster.version() + "  https://" + cluster.endpoint()))
+        .map(cluster ->
+            List.of("Kubernetes " + cluster.version() + "  https://" + cluster.endpoint()))
         .orElseGet(
             () -> KubeNode.all(planContext).stream().map(KubeadmComponent::nextStep).toList());
   }

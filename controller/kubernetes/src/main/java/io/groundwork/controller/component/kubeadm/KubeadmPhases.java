@@ -143,12 +143,11 @@ final class KubeadmPhases {
       }
     }
     KernelRequirements.sysctls(kubeNode.host())
-        .forEach(
-            (key, value) -> {
-              if (!KernelRequirements.isAccepted(kubeNode.host(), key)) {
-                work.add(new Sysctl(key, value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!KernelRequirements.isAccepted(kubeNode.host(), key)) {
+            work.add(new Sysctl(key, value));
+          }
+        });
     work.addAll(KernelRepair.resources(work));
     if (!stays(kubeNode) && !kubeNode.accepts(MachineChecklist.SWAP)) {
       work.add(new SwapOff("swap stays off for Kubernetes"));

@@ -22,12 +22,11 @@ record RegistryValidation(Registries all, String name) {
     inventory.with(KubeNode.NAME).stream()
         .flatMap(host -> KubeNode.settings(host).registries().keySet().stream())
         .distinct()
-        .forEach(
-            name ->
-                problems.check(
-                    h -> new RegistryValidation(new Registries(inventory, h), name).violation(),
-                    "registries",
-                    name));
+        .forEach(name ->
+            problems.check(
+                h -> new RegistryValidation(new Registries(inventory, h), name).violation(),
+                "registries",
+                name));
   }
 
   private @Nullable Violation violation() {

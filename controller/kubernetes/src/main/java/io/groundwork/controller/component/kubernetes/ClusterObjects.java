@@ -53,15 +53,14 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
             ".status.phase");
     return rows("persistentvolumes", columns).stream()
         .filter(row -> row.get(7).equals("Bound"))
-        .map(
-            row ->
-                new ClaimedVolume(
-                    row.get(0),
-                    row.get(1),
-                    row.get(2),
-                    row.get(3) + row.get(4),
-                    row.get(5),
-                    row.get(6)))
+        .map(row ->
+            new ClaimedVolume(
+                row.get(0),
+                row.get(1),
+                row.get(2),
+                row.get(3) + row.get(4),
+                row.get(5),
+                row.get(6)))
         .toList();
   }
 
@@ -94,19 +93,14 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
         .filter(row -> row.subList(0, 2).equals(List.of(service.name(), service.namespace())))
         .map(row -> row.get(2))
         .filter(pods -> pods.matches("[0-9]{1,9}") && Integer.parseInt(pods) > service.replicas())
-        .forEach(
-            pods ->
-                findings.add(
-                    refusal(
-                        component
-                            + " has "
-                            + pods
-                            + " pods, the inventory has "
-                            + service.replicas(),
-                        "the remaining pods may not have the data of the last ones",
-                        "Give the role back to as many hosts, and restore "
-                            + component
-                            + ".replicas if you had set it. To give up brokers of Kafka, first move their data and run kubectl scale.")));
+        .forEach(pods ->
+            findings.add(
+                refusal(
+                    component + " has " + pods + " pods, the inventory has " + service.replicas(),
+                    "the remaining pods may not have the data of the last ones",
+                    "Give the role back to as many hosts, and restore "
+                        + component
+                        + ".replicas if you had set it. To give up brokers of Kafka, first move their data and run kubectl scale.")));
   }
 
   /** Returns the refusal of another namespace for a component with volumes. */
@@ -181,10 +175,9 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   /** Returns the control plane to ask; empty if it runs no API server. */
   Optional<Host> apiServer() {
     return WorkloadPhases.controlPlane(planContext)
-        .filter(
-            host ->
-                nodeQueries instanceof WorkloadEdits.AfterStart
-                    || hasApiServer(planContext.facts(host)));
+        .filter(host ->
+            nodeQueries instanceof WorkloadEdits.AfterStart
+                || hasApiServer(planContext.facts(host)));
   }
 
   private <A extends Answer> QueryResult<A> ask(NodeQuery.ReadOnly<A> query) {

@@ -128,9 +128,8 @@ public record StatefulService(
   public List<ConfigFile> podFiles() {
     ConfigFile check = ConfigFile.ofVolumeCheck();
     return files.stream()
-        .map(
-            file ->
-                file.equals(check) ? new ConfigFile(file.name(), file.text() + startCheck) : file)
+        .map(file ->
+            file.equals(check) ? new ConfigFile(file.name(), file.text() + startCheck) : file)
         .toList();
   }
 

@@ -88,16 +88,15 @@ public final class UserManifests {
           .filter(name -> !listed(planContext).containsKey(name) || isChart(planContext, name))
           .forEach(name -> hosts.computeIfAbsent(name, key -> new ArrayList<>()).add(host.name()));
     }
-    hosts.forEach(
-        (name, having) ->
-            findings.add(
-                Finding.warning(
-                    null,
-                    WorkloadChecklist.REMOVED_MANIFEST,
-                    "the inventory no longer has the manifest " + name,
-                    "its objects stay, because deleting them can delete data",
-                    "If you have renamed the entry, or another entry now has any of its objects, delete no object. Otherwise 'kubectl --kubeconfig=%s delete -f %s' deletes them all. To end this warning, delete that directory on %s."
-                        .formatted(Kubectl.ADMIN, directory(name), String.join(", ", having)))));
+    hosts.forEach((name, having) ->
+        findings.add(
+            Finding.warning(
+                null,
+                WorkloadChecklist.REMOVED_MANIFEST,
+                "the inventory no longer has the manifest " + name,
+                "its objects stay, because deleting them can delete data",
+                "If you have renamed the entry, or another entry now has any of its objects, delete no object. Otherwise 'kubectl --kubeconfig=%s delete -f %s' deletes them all. To end this warning, delete that directory on %s."
+                    .formatted(Kubectl.ADMIN, directory(name), String.join(", ", having)))));
   }
 
   static KubernetesObjects objects(PlanContext planContext, String name) {

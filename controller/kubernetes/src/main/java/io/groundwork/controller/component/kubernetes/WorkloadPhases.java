@@ -96,9 +96,8 @@ public final class WorkloadPhases {
     boolean waits = lacksNode(planContext, component);
     List<Resource> work =
         resources.stream()
-            .filter(
-                each ->
-                    !(waits && (each instanceof KubernetesObjects || each instanceof HelmRelease)))
+            .filter(each ->
+                !(waits && (each instanceof KubernetesObjects || each instanceof HelmRelease)))
             .toList();
     Phase phase = new Phase(component, title, Map.of(controlPlane.name(), work));
     return AppliedManifests.alsoOnFutureFirst(planContext, waits ? phase : phase.withGates(gates));

@@ -77,15 +77,14 @@ record BrokerConfig(Inventory inventory, KubernetesKafkaSettings settings, int r
   List<ConfigFile> permanentFiles() {
     String voters =
         IntStream.range(0, KubernetesKafka.controllers(settings, replicas))
-            .mapToObj(
-                id ->
-                    "%d@%s-%d.%s:%d"
-                        .formatted(
-                            id,
-                            KubernetesKafka.SERVICE,
-                            id,
-                            KubernetesKafka.domain(settings),
-                            KubernetesKafka.CONTROLLER_PORT))
+            .mapToObj(id ->
+                "%d@%s-%d.%s:%d"
+                    .formatted(
+                        id,
+                        KubernetesKafka.SERVICE,
+                        id,
+                        KubernetesKafka.domain(settings),
+                        KubernetesKafka.CONTROLLER_PORT))
             .collect(Collectors.joining(","));
     return List.of(
         new ConfigFile("cluster-id", clusterId() + "\n"),

@@ -18,23 +18,21 @@ final class ChrootChange {
 
   static Optional<Finding> find(ClusterObjects objects, StatefulService service) {
     return chroot(service.manifest())
-        .flatMap(
-            wanted ->
-                chroot(objects.configuration(service))
-                    .filter(present -> !present.equals(wanted))
-                    .map(
-                        present ->
-                            ClusterObjects.refusal(
-                                "the brokers have the path "
-                                    + present
-                                    + " in ZooKeeper, the inventory has "
-                                    + wanted,
-                                "the cluster's topics are stored below the former path",
-                                "Restore kubernetes-kafka.zookeeper. If the znodes are at the new path, delete the ConfigMap "
-                                    + service.name()
-                                    + " in the namespace "
-                                    + service.namespace()
-                                    + ", and run install.")));
+        .flatMap(wanted ->
+            chroot(objects.configuration(service))
+                .filter(present -> !present.equals(wanted))
+                .map(present ->
+                    ClusterObjects.refusal(
+                        "the brokers have the path "
+                            + present
+                            + " in ZooKeeper, the inventory has "
+                            + wanted,
+                        "the cluster's topics are stored below the former path",
+                        "Restore kubernetes-kafka.zookeeper. If the znodes are at the new path, delete the ConfigMap "
+                            + service.name()
+                            + " in the namespace "
+                            + service.namespace()
+                            + ", and run install.")));
   }
 
   private static Optional<String> chroot(String text) {

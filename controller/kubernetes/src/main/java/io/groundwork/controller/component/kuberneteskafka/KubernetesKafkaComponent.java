@@ -121,27 +121,24 @@ public final class KubernetesKafkaComponent
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return LiveChecks.of(
-        LiveCheck.EDITS.check(
-            (nodeQueries, findings) -> {
-              ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-              KubernetesKafka.service(planContext.inventory())
-                  .ifPresent(
-                      service -> {
-                        objects.checkNamespace(NAME, service, findings);
-                        objects.checkReplicas(NAME, service, findings);
-                        ChrootChange.find(objects, service).ifPresent(findings::add);
-                      });
-            }));
+        LiveCheck.EDITS.check((nodeQueries, findings) -> {
+          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+          KubernetesKafka.service(planContext.inventory())
+              .ifPresent(service -> {
+                objects.checkNamespace(NAME, service, findings);
+                objects.checkReplicas(NAME, service, findings);
+                ChrootChange.find(objects, service).ifPresent(findings::add);
+              });
+        }));
   }
 
   @Override
   public void preflightSources(
       PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
     KubernetesKafka.service(planContext.inventory())
-        .ifPresent(
-            service ->
-                new ImageSupply(planContext, nodeQueries, findings)
-                    .check(host, List.of(service.container().image()), NAME + ".image"));
+        .ifPresent(service ->
+            new ImageSupply(planContext, nodeQueries, findings)
+                .check(host, List.of(service.container().image()), NAME + ".image"));
   }
 
   @Override

@@ -116,12 +116,11 @@ public final class KubernetesStorageComponent
         .filter(asked -> host.has(KubeNode.NAME) && KubeNode.of(planContext, asked).isMember())
         .map(asked -> VolumeClaim.readAll(queries, asked.name()))
         .orElse(new QueryResult.Answered<>(List.of()))
-        .map(
-            claims ->
-                claims.stream()
-                    .filter(claim -> claim.isOnlyOn(node, List.of(node)))
-                    .map(claim -> new NodeVolume(claim.describe(), claim.path()))
-                    .toList());
+        .map(claims ->
+            claims.stream()
+                .filter(claim -> claim.isOnlyOn(node, List.of(node)))
+                .map(claim -> new NodeVolume(claim.describe(), claim.path()))
+                .toList());
   }
 
   private static List<String> paths(Host host) {
@@ -215,11 +214,10 @@ public final class KubernetesStorageComponent
     Optional<Host> controlPlane =
         WorkloadPhases.controlPlane(planContext).filter(host -> !manifests.isEmpty());
     // The control plane takes part in the first phase, so that it waits for the gate.
-    controlPlane.ifPresent(
-        host ->
-            resources
-                .computeIfAbsent(host.name(), name -> new ArrayList<>())
-                .add(WorkloadPhases.directory()));
+    controlPlane.ifPresent(host ->
+        resources
+            .computeIfAbsent(host.name(), name -> new ArrayList<>())
+            .add(WorkloadPhases.directory()));
     List<Phase> phases = new ArrayList<>();
     if (!directories.isEmpty()) {
       phases.add(

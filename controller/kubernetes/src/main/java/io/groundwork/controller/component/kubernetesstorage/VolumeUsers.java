@@ -97,11 +97,10 @@ record VolumeUsers(PlanContext planContext, Outage outage, Findings findings) {
   private boolean isRemovedToo(VolumeClaim claim) {
     Host controlPlane = KubernetesCluster.of(planContext).orElseThrow().controlPlane();
     return outage.uninstalled().stream()
-        .anyMatch(
-            component ->
-                component instanceof KubernetesWorkload workload
-                    && outage.removes(component.schema().name(), controlPlane)
-                    && workload.owns(planContext.inventory(), claim));
+        .anyMatch(component ->
+            component instanceof KubernetesWorkload workload
+                && outage.removes(component.schema().name(), controlPlane)
+                && workload.owns(planContext.inventory(), claim));
   }
 
   private void report(Host host, List<VolumeClaim> claims) {
@@ -179,11 +178,10 @@ record VolumeUsers(PlanContext planContext, Outage outage, Findings findings) {
   private boolean hasNodeThatStays() {
     return KubernetesCluster.of(planContext).isPresent()
         && planContext.hostsWith(KubeNode.NAME).stream()
-            .anyMatch(
-                node ->
-                    KubeNode.isMember(node, planContext.facts(node))
-                        && (outage.kind() == Outage.Kind.DELETION
-                            || !outage.removes(KubeNode.NAME, node)));
+            .anyMatch(node ->
+                KubeNode.isMember(node, planContext.facts(node))
+                    && (outage.kind() == Outage.Kind.DELETION
+                        || !outage.removes(KubeNode.NAME, node)));
   }
 
   private void refuse(HostCheck check, String seen) {

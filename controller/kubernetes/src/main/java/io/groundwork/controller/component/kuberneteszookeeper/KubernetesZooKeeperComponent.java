@@ -66,26 +66,23 @@ public final class KubernetesZooKeeperComponent
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return LiveChecks.of(
-        LiveCheck.EDITS.check(
-            (nodeQueries, findings) ->
-                KubernetesZooKeeper.service(planContext.inventory())
-                    .ifPresent(
-                        service -> {
-                          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-                          objects.checkNamespace(NAME, service, findings);
-                          objects.checkReplicas(NAME, service, findings);
-                          PortChange.check(objects, service, findings);
-                        })));
+        LiveCheck.EDITS.check((nodeQueries, findings) ->
+            KubernetesZooKeeper.service(planContext.inventory())
+                .ifPresent(service -> {
+                  ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+                  objects.checkNamespace(NAME, service, findings);
+                  objects.checkReplicas(NAME, service, findings);
+                  PortChange.check(objects, service, findings);
+                })));
   }
 
   @Override
   public void preflightSources(
       PlanContext planContext, Host host, NodeQueries nodeQueries, Findings findings) {
     KubernetesZooKeeper.service(planContext.inventory())
-        .ifPresent(
-            service ->
-                new ImageSupply(planContext, nodeQueries, findings)
-                    .check(host, List.of(service.container().image()), NAME + ".image"));
+        .ifPresent(service ->
+            new ImageSupply(planContext, nodeQueries, findings)
+                .check(host, List.of(service.container().image()), NAME + ".image"));
   }
 
   @Override

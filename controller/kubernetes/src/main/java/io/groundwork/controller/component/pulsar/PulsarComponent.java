@@ -103,11 +103,10 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
   public boolean owns(Inventory inventory, VolumeClaim claim) {
     return inventory.with(NAME).stream()
         .map(PulsarComponent::settings)
-        .anyMatch(
-            settings ->
-                settings.namespace().equals(claim.namespace())
-                    && claim.path() != null
-                    && claim.path().startsWith(settings.directory() + "/"));
+        .anyMatch(settings ->
+            settings.namespace().equals(claim.namespace())
+                && claim.path() != null
+                && claim.path().startsWith(settings.directory() + "/"));
   }
 
   @Override
@@ -158,16 +157,15 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
     return LiveChecks.of(
-        LiveCheck.EDITS.check(
-            (nodeQueries, findings) -> {
-              PodPlacement placement = PodPlacement.of(planContext.inventory(), NAME);
-              PulsarSettings settings = settings(placement.hosts().get(0));
-              ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
-              new PulsarVolumes(settings, placement.hosts())
-                  .findEdit(objects.claimedVolumes())
-                  .ifPresent(findings::add);
-              new PulsarEdits(PulsarValues.of(settings, placement)).check(objects, findings);
-            }));
+        LiveCheck.EDITS.check((nodeQueries, findings) -> {
+          PodPlacement placement = PodPlacement.of(planContext.inventory(), NAME);
+          PulsarSettings settings = settings(placement.hosts().get(0));
+          ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
+          new PulsarVolumes(settings, placement.hosts())
+              .findEdit(objects.claimedVolumes())
+              .ifPresent(findings::add);
+          new PulsarEdits(PulsarValues.of(settings, placement)).check(objects, findings);
+        }));
   }
 
   @Override
@@ -180,23 +178,20 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
     List<Phase> phases = new ArrayList<>();
     phases.add(directories(planContext, new PulsarVolumes(settings, placement.hosts())));
     WorkloadPhases.controlPlane(planContext)
-        .ifPresent(
-            host -> {
-              List<ManifestFile> manifests = manifests(planContext.inventory());
-              phases.addAll(WorkloadPhases.review(planContext, NAME, host));
-              phases.add(
-                  WorkloadPhases.apply(
-                      planContext, NAME, host, manifests.subList(0, 1), List.of()));
-              phases.add(release(planContext, host, settings, placement, manifests.get(1)));
-              phases.add(
-                  WorkloadPhases.complete(
-                      planContext, NAME, host, ZooKeeperGuard.manifest(settings.namespace())));
-              // After the gates, the cluster has the keys. Before, both hosts could generate some.
-              List<Resource> tokens =
-                  List.of(tokens(settings, PulsarValues.of(settings, placement)));
-              AppliedManifests.futureFirst(planContext)
-                  .ifPresent(first -> phases.add(new Phase(NAME, "Tokens", Map.of(first, tokens))));
-            });
+        .ifPresent(host -> {
+          List<ManifestFile> manifests = manifests(planContext.inventory());
+          phases.addAll(WorkloadPhases.review(planContext, NAME, host));
+          phases.add(
+              WorkloadPhases.apply(planContext, NAME, host, manifests.subList(0, 1), List.of()));
+          phases.add(release(planContext, host, settings, placement, manifests.get(1)));
+          phases.add(
+              WorkloadPhases.complete(
+                  planContext, NAME, host, ZooKeeperGuard.manifest(settings.namespace())));
+          // After the gates, the cluster has the keys. Before, both hosts could generate some.
+          List<Resource> tokens = List.of(tokens(settings, PulsarValues.of(settings, placement)));
+          AppliedManifests.futureFirst(planContext)
+              .ifPresent(first -> phases.add(new Phase(NAME, "Tokens", Map.of(first, tokens))));
+        });
     return phases;
   }
 

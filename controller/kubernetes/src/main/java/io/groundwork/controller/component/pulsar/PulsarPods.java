@@ -126,11 +126,10 @@ record PulsarPods(String controlPlane, String namespace) {
     return Stream.of(output.split("; ", -1))
         .filter(line -> !line.matches("at \\S+\\(.*|Picked up \\w+: .*|.*OpenTelemetry.*"))
         .map(line -> line.replaceFirst("^\\d{4}-\\S+ \\[.*?] ERROR +\\S+ - ", ""))
-        .map(
-            line ->
-                line.matches("command terminated with exit code (124|143)")
-                    ? "no result after " + TOOL_SECONDS + " s"
-                    : line)
+        .map(line ->
+            line.matches("command terminated with exit code (124|143)")
+                ? "no result after " + TOOL_SECONDS + " s"
+                : line)
         .distinct()
         .collect(Collectors.joining("; "));
   }

@@ -53,11 +53,10 @@ final class PulsarValidation {
     }
     return KubernetesCluster.of(inventory)
         .filter(cluster -> !cluster.version().atLeast(OLDEST_KUBERNETES))
-        .map(
-            cluster ->
-                Violation.warning(
-                    "Pulsar's chart does not support Kubernetes " + cluster.version(),
-                    "use " + OLDEST_KUBERNETES + " or later, or helm refuses to install it"))
+        .map(cluster ->
+            Violation.warning(
+                "Pulsar's chart does not support Kubernetes " + cluster.version(),
+                "use " + OLDEST_KUBERNETES + " or later, or helm refuses to install it"))
         .orElse(null);
   }
 

@@ -69,19 +69,18 @@ record PulsarVolumes(PulsarSettings settings, List<Host> hosts) {
     List<StaticVolume> volumes = new ArrayList<>();
     for (Host host : hosts) {
       sizes(host)
-          .forEach(
-              (purpose, size) ->
-                  volumes.add(
-                      StaticVolume.ofDirectory(
-                          host, path(purpose), PulsarValues.STORAGE_CLASS, size, purpose)));
+          .forEach((purpose, size) ->
+              volumes.add(
+                  StaticVolume.ofDirectory(
+                      host, path(purpose), PulsarValues.STORAGE_CLASS, size, purpose)));
     }
     return """
-        apiVersion: v1
-        kind: Namespace
-        metadata:
-          name: "%s"
-        ---
-        """
+    apiVersion: v1
+    kind: Namespace
+    metadata:
+      name: "%s"
+    ---
+    """
             .formatted(settings.namespace())
         + new StaticVolumes("Volumes of Pulsar", volumes, null).manifest();
   }

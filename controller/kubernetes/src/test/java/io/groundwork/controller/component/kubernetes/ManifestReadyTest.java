@@ -87,16 +87,16 @@ class ManifestReadyTest {
       delimiter = '|',
       textBlock =
           """
-   Certificate | replicas: 1 | '' | ''
-   Deployment | replicas: 2 | replicas: 2, readyReplicas: 2, updatedReplicas: 2 | ''
-   Deployment | replicas: 0 | '' | ''
-   Deployment | replicas: 1 | replicas: 2, readyReplicas: 1, updatedReplicas: 1 | Deployment a/b: 1 of 1 pods ready, 1 up to date
-   DaemonSet | '' | desiredNumberScheduled: 3, numberReady: 2, updatedNumberScheduled: 3 | DaemonSet a/b: 2 of 3 pods ready, 3 up to date
-   StatefulSet | replicas: 3, updateStrategy: {type: OnDelete} | readyReplicas: 3 | ''
-   StatefulSet | replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}} | readyReplicas: 3, updatedReplicas: 1 | ''
-   Job | '' | '' | Job a/b is not complete
-   Job | '' | conditions: [{type: Complete, status: "True"}] | ''
-   """)
+          Certificate | replicas: 1 | '' | ''
+          Deployment | replicas: 2 | replicas: 2, readyReplicas: 2, updatedReplicas: 2 | ''
+          Deployment | replicas: 0 | '' | ''
+          Deployment | replicas: 1 | replicas: 2, readyReplicas: 1, updatedReplicas: 1 | Deployment a/b: 1 of 1 pods ready, 1 up to date
+          DaemonSet | '' | desiredNumberScheduled: 3, numberReady: 2, updatedNumberScheduled: 3 | DaemonSet a/b: 2 of 3 pods ready, 3 up to date
+          StatefulSet | replicas: 3, updateStrategy: {type: OnDelete} | readyReplicas: 3 | ''
+          StatefulSet | replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}} | readyReplicas: 3, updatedReplicas: 1 | ''
+          Job | '' | '' | Job a/b is not complete
+          Job | '' | conditions: [{type: Complete, status: "True"}] | ''
+          """)
   void workloadsAndJobsAreAwaited(String kind, String spec, String status, String why) {
     cluster.put(
         kind, "b", "spec: {%s}, status: {observedGeneration: 1, %s}".formatted(spec, status));
@@ -117,13 +117,13 @@ class ManifestReadyTest {
       delimiter = '|',
       textBlock =
           """
-   pods "b-" is forbidden: error looking up service account a/token: serviceaccount "token" not found | refused
-   pods "b-" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true | refused
-   pods "b-" is forbidden: maximum memory usage per Container is 10Mi, but limit is 1Gi | refused
-   admission webhook "policy" denied the request: no | refused
-   pods "b-" is forbidden: exceeded quota: q, requested: pods=1, used: pods=0, limited: pods=0 | open
-   Internal error occurred: failed calling webhook "h": failed to call webhook: connection refused | open
-   """)
+          pods "b-" is forbidden: error looking up service account a/token: serviceaccount "token" not found | refused
+          pods "b-" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true | refused
+          pods "b-" is forbidden: maximum memory usage per Container is 10Mi, but limit is 1Gi | refused
+          admission webhook "policy" denied the request: no | refused
+          pods "b-" is forbidden: exceeded quota: q, requested: pods=1, used: pods=0, limited: pods=0 | open
+          Internal error occurred: failed calling webhook "h": failed to call webhook: connection refused | open
+          """)
   void aPodThatCannotBeCreatedHasTheReasonOfItsController(
       String message, String whileAnotherStarts) {
     deployment()
@@ -147,10 +147,10 @@ class ManifestReadyTest {
             "Deployment",
             "team-secrets",
             """
-        status: {conditions: [{type: Available, status: "False", reason: MinimumReplicasUnavailable},
-          {type: Progressing, status: "False", reason: ProgressDeadlineExceeded, message: late},
-          {type: ReplicaFailure, status: "True", reason: FailedCreate, message: forbidden}]}
-        """);
+            status: {conditions: [{type: Available, status: "False", reason: MinimumReplicasUnavailable},
+              {type: Progressing, status: "False", reason: ProgressDeadlineExceeded, message: late},
+              {type: ReplicaFailure, status: "True", reason: FailedCreate, message: forbidden}]}
+            """);
     assertThat(why())
         .endsWith("up to date; ProgressDeadlineExceeded: late; FailedCreate: forbidden");
     assertThat(outlook()).isEqualTo("open");
@@ -178,15 +178,15 @@ class ManifestReadyTest {
       quoteCharacter = '`',
       textBlock =
           """
-   CreateContainerConfigError | container has runAsNonRoot and image will run as root | refused | refused
-   CreateContainerConfigError | configmap "b" not found | refused | refused
-   CreateContainerConfigError | couldn't find key password in Secret a/b | refused | refused
-   ErrImageNeverPull | Container image "team-secrets:9" is not present with pull policy of Never | final | refused
-   ErrImagePull | docker.io/lab/team-secrets:9: not found | final | refused
-   ErrImagePull | failed to fetch oauth token: 401 Unauthorized | final | refused
-   ErrImagePull | dial tcp 10.0.0.1:443: i/o timeout | open | open
-   ReasonOfALaterRelease | its own words | open | open
-   """)
+          CreateContainerConfigError | container has runAsNonRoot and image will run as root | refused | refused
+          CreateContainerConfigError | configmap "b" not found | refused | refused
+          CreateContainerConfigError | couldn't find key password in Secret a/b | refused | refused
+          ErrImageNeverPull | Container image "team-secrets:9" is not present with pull policy of Never | final | refused
+          ErrImagePull | docker.io/lab/team-secrets:9: not found | final | refused
+          ErrImagePull | failed to fetch oauth token: 401 Unauthorized | final | refused
+          ErrImagePull | dial tcp 10.0.0.1:443: i/o timeout | open | open
+          ReasonOfALaterRelease | its own words | open | open
+          """)
   void everyStateOfAContainerIsQuoted(
       String reason, String message, String ofThisRun, String older) {
     deployment().pod(POD, "new", waiting(reason, message));
@@ -215,10 +215,10 @@ class ManifestReadyTest {
       delimiter = '|',
       textBlock =
           """
-   Error | 1 | no database | open
-   Error | 3 | no database | refused
-   OOMKilled | 1 | it needs more memory than its limit | refused
-   """)
+          Error | 1 | no database | open
+          Error | 3 | no database | refused
+          OOMKilled | 1 | it needs more memory than its limit | refused
+          """)
   void anInitContainerThatFailsIsExplainedByItsLog(
       String reason, int restarts, String text, String outlook) {
     cluster.log = "starting\nno database";
@@ -228,10 +228,10 @@ class ManifestReadyTest {
             "new",
             waiting("PodInitializing", "")
                 + """
-        , initContainerStatuses: [{name: first, ready: true, state: {terminated: {exitCode: 0}}},
-          {name: secrets, restartCount: %d, state: {waiting: {reason: CrashLoopBackOff}},
-           lastState: {terminated: {reason: %s, exitCode: 7, finishedAt: '2026-12-19T10:01:30Z'}}}]
-        """
+                , initContainerStatuses: [{name: first, ready: true, state: {terminated: {exitCode: 0}}},
+                  {name: secrets, restartCount: %d, state: {waiting: {reason: CrashLoopBackOff}},
+                   lastState: {terminated: {reason: %s, exitCode: 7, finishedAt: '2026-12-19T10:01:30Z'}}}]
+                """
                     .formatted(restarts, reason));
     assertThat(why())
         .endsWith(
@@ -254,16 +254,16 @@ class ManifestReadyTest {
       delimiter = '|',
       textBlock =
           """
-   open | metadata: {ownerReferences: [{kind: Job, name: b}]}, status: {conditions: [{type: Ready, status: "True"}]}
-   refused | metadata: {ownerReferences: [{kind: Job, name: b-29984512}]}
-   refused | status: {conditions: [{type: Ready, status: "True"}]}
-   refused | metadata: {ownerReferences: [{kind: Job, name: b}]}, status: {phase: Succeeded}
-   open | metadata: {deletionTimestamp: "2026-12-19T10:02:00Z"}
-   open | status: {containerStatuses: [{state: {running: {startedAt: "2026-12-19T10:01:00Z"}}}]}
-   refused | status: {initContainerStatuses: [{state: {running: {startedAt: "2026-12-19T10:00:10Z"}}}]}
-   refused | status: {containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}
-   refused | metadata: {creationTimestamp: "2026-12-19T09:00:00Z"}
-   """)
+          open | metadata: {ownerReferences: [{kind: Job, name: b}]}, status: {conditions: [{type: Ready, status: "True"}]}
+          refused | metadata: {ownerReferences: [{kind: Job, name: b-29984512}]}
+          refused | status: {conditions: [{type: Ready, status: "True"}]}
+          refused | metadata: {ownerReferences: [{kind: Job, name: b}]}, status: {phase: Succeeded}
+          open | metadata: {deletionTimestamp: "2026-12-19T10:02:00Z"}
+          open | status: {containerStatuses: [{state: {running: {startedAt: "2026-12-19T10:01:00Z"}}}]}
+          refused | status: {initContainerStatuses: [{state: {running: {startedAt: "2026-12-19T10:00:10Z"}}}]}
+          refused | status: {containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}
+          refused | metadata: {creationTimestamp: "2026-12-19T09:00:00Z"}
+          """)
   void aMissingSecretIsAwaitedWhileAnotherPodMayCreateIt(String outlook, String other) {
     withoutSecret();
     cluster.pod("other-1", "other", "").put("Pod", "other-1", other);

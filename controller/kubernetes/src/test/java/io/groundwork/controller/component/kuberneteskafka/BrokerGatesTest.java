@@ -121,9 +121,8 @@ class BrokerGatesTest {
                     cluster.inventory(), cluster.inventory().with("kubernetes-kafka").get(0))
                 .ports())
         .singleElement()
-        .satisfies(
-            port ->
-                assertThat(port.networks()).containsExactlyInAnyOrder("10.77.0.22", "10.77.0.23"));
+        .satisfies(port ->
+            assertThat(port.networks()).containsExactlyInAnyOrder("10.77.0.22", "10.77.0.23"));
   }
 
   @Test

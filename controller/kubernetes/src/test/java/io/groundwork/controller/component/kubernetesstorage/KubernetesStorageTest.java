@@ -40,9 +40,8 @@ class KubernetesStorageTest {
     assertThat(gate.check((host, query) -> listing(query)))
         .isEqualTo(new Verdict.Pass("3 on node1, node2, node3"));
     assertThat(
-            gate.check(
-                (host, query) ->
-                    host.equals("node3") ? FakeAnswers.listings(Map.of()) : listing(query)))
+            gate.check((host, query) ->
+                host.equals("node3") ? FakeAnswers.listings(Map.of()) : listing(query)))
         .isEqualTo(new Verdict.NotYet("/data/kafka is missing on node3"));
   }
 

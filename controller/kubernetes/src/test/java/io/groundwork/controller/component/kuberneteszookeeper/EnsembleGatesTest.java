@@ -70,15 +70,14 @@ class EnsembleGatesTest {
     return new KubernetesZooKeeperComponent()
         .gatesBeforeReboot(cluster.planContext(), cluster.host("cp1"))
         .get(0)
-        .check(
-            (host, query) -> {
-              if (query instanceof NodeQuery.Srvr srvr && !modes.containsKey(srvr.host())) {
-                return new Answer.Failure("connection refused", false);
-              }
-              return query instanceof KubernetesQuery.Objects
-                  ? new Answer.Text(pods)
-                  : answer(host, query);
-            });
+        .check((host, query) -> {
+          if (query instanceof NodeQuery.Srvr srvr && !modes.containsKey(srvr.host())) {
+            return new Answer.Failure("connection refused", false);
+          }
+          return query instanceof KubernetesQuery.Objects
+              ? new Answer.Text(pods)
+              : answer(host, query);
+        });
   }
 
   @Test

@@ -80,10 +80,8 @@ class TakeoverIT {
     RunningCommand run = cluster.start("install");
     // The agent completes the resource at hand, which is the stop, and begins no other.
     while (Lab.NODES.stream()
-        .allMatch(
-            node ->
-                lab.asRoot(node, "ls /var/lib/groundwork/taken-over 2>/dev/null || true")
-                    .isBlank())) {
+        .allMatch(node ->
+            lab.asRoot(node, "ls /var/lib/groundwork/taken-over 2>/dev/null || true").isBlank())) {
       assertThat(run.endsWithin(Duration.ofMillis(100))).as(run::outputSoFar).isFalse();
     }
     run.kill();
@@ -107,17 +105,14 @@ class TakeoverIT {
           .describeConfigs(brokers)
           .all()
           .get()
-          .forEach(
-              (broker, config) ->
-                  config
-                      .entries()
-                      .forEach(
-                          entry -> values.put(broker.name() + " " + entry.name(), entry.value())));
+          .forEach((broker, config) ->
+              config
+                  .entries()
+                  .forEach(entry -> values.put(broker.name() + " " + entry.name(), entry.value())));
     }
     // Kafka 2 reports no value for the listener that it opens by default.
-    values.replaceAll(
-        (name, value) ->
-            name.endsWith(" listeners") && value == null ? "PLAINTEXT://:9092" : value);
+    values.replaceAll((name, value) ->
+        name.endsWith(" listeners") && value == null ? "PLAINTEXT://:9092" : value);
     return values;
   }
 }

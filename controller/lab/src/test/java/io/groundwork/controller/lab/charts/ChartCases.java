@@ -193,11 +193,8 @@ final class ChartCases {
   private void aKilledHelmIsMended() throws IOException {
     install();
     values("{hook: true}").apply();
-    await(
-        verdict ->
-            verdict
-                .why()
-                .matches(".*waits for a hook: Job killed/hook.*\"forgotten\" not found.*"));
+    await(verdict ->
+        verdict.why().matches(".*waits for a hook: Job killed/hook.*\"forgotten\" not found.*"));
     String pid = "$(cat /run/groundwork-chart-killed/pid)";
     String running = shell("echo " + pid);
     apply();

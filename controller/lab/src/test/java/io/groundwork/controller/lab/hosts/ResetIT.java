@@ -66,13 +66,12 @@ class ResetIT {
     assertThat(lab.asRoot("node1", "sysctl -n " + SYSCTL)).isEqualTo("0");
     assertThat(lab.asRoot("node1", "ls /var/lib/groundwork/started")).contains("kafka.service");
     assertThat(differences(before, files("node1")))
-        .allMatch(
-            line ->
-                line.contains("./var/lib/kafka")
-                    || line.contains("./var/lib/zookeeper")
-                    || line.contains("./var/log/")
-                    || line.contains("./etc/kafka")
-                    || isAccounts(line));
+        .allMatch(line ->
+            line.contains("./var/lib/kafka")
+                || line.contains("./var/lib/zookeeper")
+                || line.contains("./var/log/")
+                || line.contains("./etc/kafka")
+                || isAccounts(line));
     assertThat(run("reset", "--yes", "--output", "json").expectExit(0).summary().path("changed"))
         .hasToString("0");
 

@@ -24,60 +24,60 @@ class UserManifestsIT {
   private static final String SETTING = "/components/kubeadm/cluster/manifests";
   private static final String TYPES =
       """
-   apiVersion: apiextensions.k8s.io/v1
-   kind: CustomResourceDefinition
-   metadata: {name: carts.example.com}
-   spec:
-     group: example.com
-     scope: Cluster
-     names: {plural: carts, kind: Cart}
-     versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
-   ---
-   {apiVersion: example.com/v1, kind: Cart, metadata: {name: first}}
-   ---
-   {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-   ---
-   {apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}, stringData: {key: hunter2}}
-   ---
-   apiVersion: v1
-   kind: PersistentVolumeClaim
-   metadata: {name: files, namespace: shop}
-   spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
-   ---
-   apiVersion: batch/v1
-   kind: Job
-   metadata: {name: once, namespace: shop}
-   spec:
-     ttlSecondsAfterFinished: 0
-     template:
-       spec:
-         restartPolicy: Never
-         tolerations: [{operator: Exists}]
-         volumes: [{name: files, persistentVolumeClaim: {claimName: files}}]
-         containers:
-           - {name: once, image: "IMAGE", command: [sh, -c, "echo job >>/files/log"], volumeMounts: [{name: files, mountPath: /files}]}
-   """;
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: carts.example.com}
+      spec:
+        group: example.com
+        scope: Cluster
+        names: {plural: carts, kind: Cart}
+        versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+      ---
+      {apiVersion: example.com/v1, kind: Cart, metadata: {name: first}}
+      ---
+      {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}, stringData: {key: hunter2}}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: files, namespace: shop}
+      spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+      ---
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: once, namespace: shop}
+      spec:
+        ttlSecondsAfterFinished: 0
+        template:
+          spec:
+            restartPolicy: Never
+            tolerations: [{operator: Exists}]
+            volumes: [{name: files, persistentVolumeClaim: {claimName: files}}]
+            containers:
+              - {name: once, image: "IMAGE", command: [sh, -c, "echo job >>/files/log"], volumeMounts: [{name: files, mountPath: /files}]}
+      """;
   private static final String SHOP =
       """
-   apiVersion: apps/v1
-   kind: Deployment
-   metadata: {name: shop, namespace: shop}
-   spec:
-     replicas: 2
-     selector: {matchLabels: {app: shop}}
-     template:
-       metadata: {labels: {app: shop}}
-       spec:
-         terminationGracePeriodSeconds: 1
-         tolerations: [{operator: Exists}]
-         volumes: [{name: files, persistentVolumeClaim: {claimName: files}}]
-         containers:
-           - name: shop
-             image: "IMAGE"
-             imagePullPolicy: Never
-             command: [sh, -c, "echo pod >>/files/log; sleep infinity"]
-             volumeMounts: [{name: files, mountPath: /files}]
-   """;
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: shop, namespace: shop}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: shop}}
+        template:
+          metadata: {labels: {app: shop}}
+          spec:
+            terminationGracePeriodSeconds: 1
+            tolerations: [{operator: Exists}]
+            volumes: [{name: files, persistentVolumeClaim: {claimName: files}}]
+            containers:
+              - name: shop
+                image: "IMAGE"
+                imagePullPolicy: Never
+                command: [sh, -c, "echo pod >>/files/log; sleep infinity"]
+                volumeMounts: [{name: files, mountPath: /files}]
+      """;
 
   private final Lab lab;
 

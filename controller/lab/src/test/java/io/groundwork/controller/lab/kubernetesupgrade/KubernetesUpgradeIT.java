@@ -161,9 +161,8 @@ class KubernetesUpgradeIT {
   private List<String> brokers() {
     HostsYaml inventory = lab.inventory();
     return Stream.of(0, 1, 2)
-        .map(
-            id ->
-                inventory.get("/hosts/" + Lab.NODES.get(id) + "/address") + ":" + (NODE_PORT + id))
+        .map(id ->
+            inventory.get("/hosts/" + Lab.NODES.get(id) + "/address") + ":" + (NODE_PORT + id))
         .toList();
   }
 

@@ -153,14 +153,13 @@ class StatusMetricsIT {
     ExecutorService writer = Executors.newSingleThreadExecutor();
     try {
       var writing =
-          writer.submit(
-              () -> {
-                while (!writer.isShutdown()) {
-                  topics.write("orders", 1, Duration.ZERO);
-                  Thread.sleep(2000);
-                }
-                return null;
-              });
+          writer.submit(() -> {
+            while (!writer.isShutdown()) {
+              topics.write("orders", 1, Duration.ZERO);
+              Thread.sleep(2000);
+            }
+            return null;
+          });
       prometheus.awaitFiring("ConsumerLagGrows: the group billing is ");
       writer.shutdown();
       writing.get();

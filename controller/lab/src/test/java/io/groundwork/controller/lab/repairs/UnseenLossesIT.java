@@ -78,12 +78,12 @@ class UnseenLossesIT {
             lab.asRoot(
                 "node1",
                 """
-        own=/etc/systemd/system/kafka.service.d/00-own.conf
-        printf '[Service]\\nTimeoutStopSec=900\\n' >$own
-        systemctl daemon-reload; systemctl show -p TimeoutStopUSec kafka
-        rm $own
-        systemctl daemon-reload; systemctl show -p TimeoutStopUSec kafka
-        """))
+                own=/etc/systemd/system/kafka.service.d/00-own.conf
+                printf '[Service]\\nTimeoutStopSec=900\\n' >$own
+                systemctl daemon-reload; systemctl show -p TimeoutStopUSec kafka
+                rm $own
+                systemctl daemon-reload; systemctl show -p TimeoutStopUSec kafka
+                """))
         .containsSubsequence("=15min", "=9min");
   }
 }

@@ -37,11 +37,10 @@ class FormerControllerIT {
     HostsYaml inventory = KafkaTarballs.withVersion(lab.up("5").kafka4Inventory(), "4.3.1");
     inventory.set("/components/security/encryption", "required");
     OperatorFolder operator = new OperatorFolder(lab, folder, inventory);
-    Lab.NODES.forEach(
-        node ->
-            inventory
-                .set("/hosts/" + node + "/roles", "[" + CONTROLLER + "]")
-                .remove("/hosts/" + node + "/kafka"));
+    Lab.NODES.forEach(node ->
+        inventory
+            .set("/hosts/" + node + "/roles", "[" + CONTROLLER + "]")
+            .remove("/hosts/" + node + "/kafka"));
     operator.addRole("node4", CONTROLLER, 3003);
     operator.addRole("node5", CONTROLLER, 3004);
     operator.expect(0, "install");

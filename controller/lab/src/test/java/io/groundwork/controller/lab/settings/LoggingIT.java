@@ -67,11 +67,10 @@ class LoggingIT {
   private void changeLevels(HostsYaml inventory, Map<String, String> loggers) {
     String processes = "systemctl show -p MainPID " + String.join(" ", loggers.keySet());
     String before = lab.asRoot("node1", processes);
-    loggers.forEach(
-        (service, logger) ->
-            inventory.set(
-                "/components/" + service + "/logging/levels",
-                "{no.such: WARN, " + logger + ": DEBUG}"));
+    loggers.forEach((service, logger) ->
+        inventory.set(
+            "/components/" + service + "/logging/levels",
+            "{no.such: WARN, " + logger + ": DEBUG}"));
     Groundwork.install(inventory).expectExit(0);
     run(inventory, "verify").expectExit(0);
     loggers.keySet().forEach(service -> inventory.remove("/components/" + service + "/logging"));

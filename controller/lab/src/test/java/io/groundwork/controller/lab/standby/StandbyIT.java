@@ -215,10 +215,9 @@ class StandbyIT {
     sites.inStandby(0, "failover", "law", "--gone", "--yes");
     cases.assertCompletedFrom(copies, "law.audit-cases");
     Map.of("audit-far", 7777, "audit-rewound", 5000)
-        .forEach(
-            (group, offset) ->
-                assertThat(target.repeats(group, "law.audit-eu", offset, 20_000))
-                    .as(group)
-                    .isEqualTo(copies.sinceLastPair("law", "audit-eu", offset)));
+        .forEach((group, offset) ->
+            assertThat(target.repeats(group, "law.audit-eu", offset, 20_000))
+                .as(group)
+                .isEqualTo(copies.sinceLastPair("law", "audit-eu", offset)));
   }
 }

@@ -62,9 +62,8 @@ class ServerHostsIT {
     bootAll();
     lab.brokers().forEach(lab::awaitPort);
     assertThat(onAll("cat /etc/hosts"))
-        .allSatisfy(
-            text ->
-                assertThat(text).contains("manage_etc_hosts", "node3").doesNotContain("127.0.1.1"));
+        .allSatisfy(text ->
+            assertThat(text).contains("manage_etc_hosts", "node3").doesNotContain("127.0.1.1"));
     user.run("./groundwork verify; ./groundwork plan").expectExit(0);
     user.sendAndRead("booted");
 

@@ -105,10 +105,8 @@ final class ClusterHistory {
       assertThat(operator.registeredControllers(hosts.get(0)))
           .containsExactlyInAnyOrderElementsOf(
               hosts.stream()
-                  .map(
-                      host ->
-                          Integer.valueOf(
-                              inventory.get("/hosts/" + host + "/" + CONTROLLER + "/id")))
+                  .map(host ->
+                      Integer.valueOf(inventory.get("/hosts/" + host + "/" + CONTROLLER + "/id")))
                   .toList());
     }
   }

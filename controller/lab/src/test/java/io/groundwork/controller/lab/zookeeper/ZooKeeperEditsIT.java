@@ -45,11 +45,10 @@ class ZooKeeperEditsIT {
             .set("/components/zookeeper/election_port", "14888");
     assertThat(edits.refusal(inventory)).contains("kafka-ensemble", "zookeeper-address");
     edits.stop(inventory);
-    Lab.NODES.forEach(
-        node ->
-            lab.asRoot(
-                node,
-                "mkdir -p /data/log/version-2; mv /var/lib/zookeeper/version-2/log.* /data/log/version-2; chown -R zookeeper: /data/log"));
+    Lab.NODES.forEach(node ->
+        lab.asRoot(
+            node,
+            "mkdir -p /data/log/version-2; mv /var/lib/zookeeper/version-2/log.* /data/log/version-2; chown -R zookeeper: /data/log"));
     edits.carryOut(inventory.set(LOG_DIR, "/data/log"));
 
     SettingEdits.assertMessages(lab.brokers().get(0), LabState.TOPIC, kept);

@@ -267,9 +267,8 @@ public final class AnsibleInventory {
     all.putAll(hosts.getOrDefault(host, Map.of()));
     bases.forEach(base -> all.putAll(stored(base, "host_vars", host)));
     all.remove(PRIORITY);
-    all.replaceAll(
-        (name, value) ->
-            value.filter(text -> !text.isEmpty() && !text.contains("{{") && !text.contains("{%")));
+    all.replaceAll((name, value) ->
+        value.filter(text -> !text.isEmpty() && !text.contains("{{") && !text.contains("{%")));
     return all;
   }
 

@@ -56,20 +56,18 @@ record AnsibleYaml(Path file) {
     Map<String, Node> parts = entries(group);
     inventory.group(name).variables().putAll(variables(parts.get("vars")));
     entries(parts.get("hosts"))
-        .forEach(
-            (pattern, host) ->
-                inventory.addHosts(
-                    name,
-                    pattern,
-                    host instanceof ScalarNode ? Map.of() : variables(host),
-                    file,
-                    line(host)));
+        .forEach((pattern, host) ->
+            inventory.addHosts(
+                name,
+                pattern,
+                host instanceof ScalarNode ? Map.of() : variables(host),
+                file,
+                line(host)));
     entries(parts.get("children"))
-        .forEach(
-            (child, node) -> {
-              inventory.addChild(name, child);
-              readGroup(child, node, inventory, depth + 1);
-            });
+        .forEach((child, node) -> {
+          inventory.addChild(name, child);
+          readGroup(child, node, inventory, depth + 1);
+        });
   }
 
   private Map<String, Optional<String>> variables(@Nullable Node node) {

@@ -65,25 +65,23 @@ public final class GroupRoles {
           .filter(group -> isNamedKafka(group) && !hasRoleBelow(group))
           .forEach(group -> byGroup.put(group, List.of(KAFKA)));
     }
-    given.forEach(
-        (group, roles) -> {
-          if (!inventory.groups().contains(group)) {
-            throw new InvalidInputException(
-                "--roles " + group + "=",
-                "the file has no such group",
-                DidYouMean.hint(group, inventory.groups()));
-          }
-          byGroup.put(group, roles.stream().filter(role -> !role.equals(NONE)).toList());
-        });
+    given.forEach((group, roles) -> {
+      if (!inventory.groups().contains(group)) {
+        throw new InvalidInputException(
+            "--roles " + group + "=",
+            "the file has no such group",
+            DidYouMean.hint(group, inventory.groups()));
+      }
+      byGroup.put(group, roles.stream().filter(role -> !role.equals(NONE)).toList());
+    });
   }
 
   private void addIfUsual(String group, String name) {
-    USUAL.forEach(
-        (role, names) -> {
-          if (name.matches("(" + names + ")" + ENDING) && !inventory.members(group).isEmpty()) {
-            byGroup.put(group, List.of(role));
-          }
-        });
+    USUAL.forEach((role, names) -> {
+      if (name.matches("(" + names + ")" + ENDING) && !inventory.members(group).isEmpty()) {
+        byGroup.put(group, List.of(role));
+      }
+    });
   }
 
   private boolean hasRoleBelow(String group) {
@@ -121,13 +119,12 @@ public final class GroupRoles {
     List<String> given = byGroup.values().stream().flatMap(List::stream).toList();
     return withoutRole().stream()
         .filter(group -> !byGroup.containsKey(group) && !hasRoleBelow(group))
-        .flatMap(
-            group ->
-                HINTS.stream()
-                    .filter(hint -> plain(group).matches(".*(" + hint.getValue() + ").*"))
-                    .limit(1)
-                    .filter(hint -> !given.contains(hint.getKey()))
-                    .map(hint -> group + "=" + hint.getKey()))
+        .flatMap(group ->
+            HINTS.stream()
+                .filter(hint -> plain(group).matches(".*(" + hint.getValue() + ").*"))
+                .limit(1)
+                .filter(hint -> !given.contains(hint.getKey()))
+                .map(hint -> group + "=" + hint.getKey()))
         .toList();
   }
 }

@@ -52,11 +52,10 @@ class MigrationQuorumsTest {
   private List<String> advice() {
     List<String> advice = new ArrayList<>();
     new RunScenario(lab.cluster)
-        .run(
-            context ->
-                new AbsentQuorums(context, lab.cluster.planContext())
-                    .find()
-                    .ifPresent(quorum -> advice.add(quorum.finding().action())));
+        .run(context ->
+            new AbsentQuorums(context, lab.cluster.planContext())
+                .find()
+                .ifPresent(quorum -> advice.add(quorum.finding().action())));
     return advice;
   }
 }

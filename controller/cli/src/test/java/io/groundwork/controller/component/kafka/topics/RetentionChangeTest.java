@@ -252,13 +252,12 @@ class RetentionChangeTest {
     }
     scenario.nodes.get("node3").differs(RunScenario.service("kafka"), "running");
 
-    scenario.run(
-        context -> {
-          PlanContext planned =
-              new ClusterReader(context).forChange(Access.CHANGE, Absence.NO_CHANGE).hosts();
-          context.sessionPool().allowChanges();
-          new StageRunner(context).finish(new Planner(context).plan(planned));
-        });
+    scenario.run(context -> {
+      PlanContext planned =
+          new ClusterReader(context).forChange(Access.CHANGE, Absence.NO_CHANGE).hosts();
+      context.sessionPool().allowChanges();
+      new StageRunner(context).finish(new Planner(context).plan(planned));
+    });
 
     assertThat(scenario.exit()).isEqualTo(3);
     assertThat(scenario.events(Event.GateChecked.class))
@@ -273,12 +272,11 @@ class RetentionChangeTest {
     Phase guard = new Phase("kafka", "Guard", Map.of()).withGates(List.of(gate()));
 
     scenario()
-        .run(
-            context ->
-                assertThat(
-                        new LiveVerification(new GateRunner(context))
-                            .checkReadOnly(new PhaseList(List.of(guard))))
-                    .isEmpty());
+        .run(context ->
+            assertThat(
+                    new LiveVerification(new GateRunner(context))
+                        .checkReadOnly(new PhaseList(List.of(guard))))
+                .isEmpty());
     assertThat(kafka.queries).isEmpty();
   }
 

@@ -38,15 +38,12 @@ class UnusedSecretsTest {
     scenario.limit = List.of(limit);
     scenario.nodes.values().forEach(node -> node.answers = cluster::answer);
     List<Phase> phases = new ArrayList<>();
-    scenario.run(
-        context ->
-            phases.addAll(
-                new LiveCheckRunner(context)
-                    .installPhases(
-                        new ClusterReader(context)
-                            .forChange(Access.VERIFY, Absence.NO_CHANGE)
-                            .hosts())
-                    .phases()));
+    scenario.run(context ->
+        phases.addAll(
+            new LiveCheckRunner(context)
+                .installPhases(
+                    new ClusterReader(context).forChange(Access.VERIFY, Absence.NO_CHANGE).hosts())
+                .phases()));
     assertThat(phases).isNotEmpty();
     return phases;
   }

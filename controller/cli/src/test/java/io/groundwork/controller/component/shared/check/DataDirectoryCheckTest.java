@@ -99,11 +99,10 @@ class DataDirectoryCheckTest {
     assertThat(ServiceLoader.load(Component.class))
         .filteredOn(c -> List.of("kafka", "zookeeper").contains(c.schema().name()))
         .hasSize(2)
-        .allMatch(
-            c ->
-                c.requirements(cluster.inventory(), cluster.host("node1"))
-                    .waivers()
-                    .contains(DiskChecklist.DATA_PLACE));
+        .allMatch(c ->
+            c.requirements(cluster.inventory(), cluster.host("node1"))
+                .waivers()
+                .contains(DiskChecklist.DATA_PLACE));
   }
 
   @Test

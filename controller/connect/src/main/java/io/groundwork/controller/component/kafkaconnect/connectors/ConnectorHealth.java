@@ -64,15 +64,14 @@ public final class ConnectorHealth {
       addFailure("task " + id, state.tasks().get(id), byCause);
     }
     List<Finding> failures = new ArrayList<>();
-    byCause.forEach(
-        (cause, parts) ->
-            failures.add(
-                Finding.error(
-                    null,
-                    ConnectChecklist.CONNECTOR_FAILED,
-                    "connector " + name + " has failed in " + Format.shortList(parts),
-                    cause.replaceFirst("\\.$", ""),
-                    restartAdvice(name))));
+    byCause.forEach((cause, parts) ->
+        failures.add(
+            Finding.error(
+                null,
+                ConnectChecklist.CONNECTOR_FAILED,
+                "connector " + name + " has failed in " + Format.shortList(parts),
+                cause.replaceFirst("\\.$", ""),
+                restartAdvice(name))));
     return failures;
   }
 
@@ -100,9 +99,8 @@ public final class ConnectorHealth {
 
   private Optional<Worker> worker(Instance instance) {
     return workers.all().stream()
-        .filter(
-            each ->
-                each.endpoints().stream().anyMatch(at -> at.address().equals(instance.worker())))
+        .filter(each ->
+            each.endpoints().stream().anyMatch(at -> at.address().equals(instance.worker())))
         .findFirst();
   }
 

@@ -84,18 +84,14 @@ public final class ConnectorReview {
 
   private void nameResumed(Map<Resource, Drift> drifted) {
     if (drifted.entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getKey() instanceof KafkaConnector
-                    && each.getValue().has(KafkaConnector.STATE))) {
+        .anyMatch(each ->
+            each.getKey() instanceof KafkaConnector && each.getValue().has(KafkaConnector.STATE))) {
       ClusterConnectors.ifAnswering(workers, nodeQueries)
-          .ifPresent(
-              cluster ->
-                  connectors
-                      .all()
-                      .forEach(
-                          each ->
-                              each.wanted().resumption(cluster.byName()).ifPresent(findings::add)));
+          .ifPresent(cluster ->
+              connectors
+                  .all()
+                  .forEach(
+                      each -> each.wanted().resumption(cluster.byName()).ifPresent(findings::add)));
     }
   }
 
@@ -138,10 +134,9 @@ public final class ConnectorReview {
 
   private static boolean changesSettings(PlannedConnector planned, Map<Resource, Drift> drifted) {
     return drifted.entrySet().stream()
-        .filter(
-            each ->
-                each.getKey() instanceof KafkaConnector resource
-                    && resource.name().equals(planned.wanted().name()))
+        .filter(each ->
+            each.getKey() instanceof KafkaConnector resource
+                && resource.name().equals(planned.wanted().name()))
         .flatMap(each -> each.getValue().differences().stream())
         .anyMatch(each -> !each.what().equals(KafkaConnector.STATE));
   }
@@ -226,15 +221,10 @@ public final class ConnectorReview {
               + (changesPlugins
                   ? " If only the new plug-in accepts this, install that first."
                   : "");
-      objections.forEach(
-          why ->
-              findings.add(
-                  Finding.error(
-                      null,
-                      ConnectChecklist.CONNECTOR_SETTINGS,
-                      wanted + " is not valid",
-                      why,
-                      next)));
+      objections.forEach(why ->
+          findings.add(
+              Finding.error(
+                  null, ConnectChecklist.CONNECTOR_SETTINGS, wanted + " is not valid", why, next)));
     }
   }
 

@@ -72,10 +72,9 @@ public record ConnectorUsage(
   public static List<ConnectorUsage> of(Map<String, ConnectorState> stored, Inventory inventory) {
     return new TreeMap<>(stored)
         .entrySet().stream()
-            .map(
-                each ->
-                    new ConnectorUsage(
-                        each.getKey(), each.getValue().settings(), workersGroup(inventory)))
+            .map(each ->
+                new ConnectorUsage(
+                    each.getKey(), each.getValue().settings(), workersGroup(inventory)))
             .toList();
   }
 
@@ -89,10 +88,8 @@ public record ConnectorUsage(
 
   static @Nullable String workersGroup(Inventory inventory) {
     return inventory.with(Worker.NAME).stream()
-        .flatMap(
-            host ->
-                Stream.ofNullable(
-                    Worker.settings(host).properties().get(InstalledWorker.SINK_GROUP)))
+        .flatMap(host ->
+            Stream.ofNullable(Worker.settings(host).properties().get(InstalledWorker.SINK_GROUP)))
         .map(String::strip)
         .findFirst()
         .orElse(null);
@@ -144,16 +141,15 @@ public record ConnectorUsage(
   public KafkaOwnership owned(Owner owner) {
     List<Topic> topics = new ArrayList<>();
     List<Account> accounts = new ArrayList<>();
-    settings.forEach(
-        (setting, value) -> {
-          if (HISTORY.contains(setting)) {
-            topics.add(new Topic(value.strip(), Storage.HISTORY, "its schema history", owner));
-          } else if (setting.equals("offsets.storage.topic")) {
-            topics.add(new Topic(value.strip(), Storage.COMPACTED, "its offsets", owner));
-          } else if (PlannedConnector.LOGINS.contains(setting)) {
-            account(setting, value, owner).ifPresent(accounts::add);
-          }
-        });
+    settings.forEach((setting, value) -> {
+      if (HISTORY.contains(setting)) {
+        topics.add(new Topic(value.strip(), Storage.HISTORY, "its schema history", owner));
+      } else if (setting.equals("offsets.storage.topic")) {
+        topics.add(new Topic(value.strip(), Storage.COMPACTED, "its offsets", owner));
+      } else if (PlannedConnector.LOGINS.contains(setting)) {
+        account(setting, value, owner).ifPresent(accounts::add);
+      }
+    });
     List<Group> groups = group().map(each -> new Group(each, reads(), owner)).stream().toList();
     return new KafkaOwnership(topics, groups, accounts, connections(owner));
   }

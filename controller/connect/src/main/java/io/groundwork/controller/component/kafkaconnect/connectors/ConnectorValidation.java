@@ -114,10 +114,8 @@ public final class ConnectorValidation {
     }
     connector
         .properties()
-        .forEach(
-            (setting, value) ->
-                problems.checkShared(
-                    property(name, setting, value), KEY, name, "properties", setting));
+        .forEach((setting, value) ->
+            problems.checkShared(property(name, setting, value), KEY, name, "properties", setting));
     for (String converter : List.of("key.converter", "value.converter", "header.converter")) {
       problems.checkShared(ignoredSettings(name, connector, converter), KEY, name, "properties");
     }
@@ -207,10 +205,9 @@ public final class ConnectorValidation {
     return connector.topics().entrySet().stream()
         .filter(each -> each.getValue().contains(Right.READ))
         .map(Map.Entry::getKey)
-        .anyMatch(
-            each ->
-                each.endsWith("*")
-                    ? topic.startsWith(each.substring(0, each.length() - 1))
-                    : topic.equals(each));
+        .anyMatch(each ->
+            each.endsWith("*")
+                ? topic.startsWith(each.substring(0, each.length() - 1))
+                : topic.equals(each));
   }
 }

@@ -57,14 +57,13 @@ final class PlannedConnector {
               wanted.loginPrefixes().stream().map(prefix -> prefix + "sasl.jaas.config"))
           .forEach(setting -> clear.putIfAbsent(setting, login));
     }
-    clear.forEach(
-        (setting, value) -> {
-          boolean isSecret = !secretsIn(setting, value, inventory).isEmpty();
-          stored.put(setting, isSecret ? SecretsFile.reference(wanted.name(), setting) : value);
-          if (isSecret) {
-            secrets.put(setting, value);
-          }
-        });
+    clear.forEach((setting, value) -> {
+      boolean isSecret = !secretsIn(setting, value, inventory).isEmpty();
+      stored.put(setting, isSecret ? SecretsFile.reference(wanted.name(), setting) : value);
+      if (isSecret) {
+        secrets.put(setting, value);
+      }
+    });
     this.file = new SecretsFile(planContext, wanted.name(), secrets);
     this.generation = file.generation(workers);
     if (!secrets.isEmpty()) {
@@ -128,11 +127,10 @@ final class PlannedConnector {
   boolean replacesBrokersOf(ConnectorState installed) {
     return installed.settings().entrySet().stream()
         .filter(each -> each.getKey().endsWith("bootstrap.servers"))
-        .anyMatch(
-            each ->
-                Collections.disjoint(
-                    servers(each.getValue()),
-                    servers(stored.getOrDefault(each.getKey(), each.getValue()))));
+        .anyMatch(each ->
+            Collections.disjoint(
+                servers(each.getValue()),
+                servers(stored.getOrDefault(each.getKey(), each.getValue()))));
   }
 
   private static List<String> servers(String list) {

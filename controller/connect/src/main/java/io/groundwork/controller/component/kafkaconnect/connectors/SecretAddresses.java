@@ -25,10 +25,9 @@ public record SecretAddresses(PlanContext planContext, NodeQueries nodeQueries) 
   public List<Connection> of(ConnectorUsage connector, Owner owner) throws IOException {
     List<String> hidden =
         connector.brokerSettings().stream()
-            .filter(
-                each ->
-                    SecretsFile.reference(connector.name(), each)
-                        .equals(connector.settings().get(each)))
+            .filter(each ->
+                SecretsFile.reference(connector.name(), each)
+                    .equals(connector.settings().get(each)))
             .toList();
     // Others may have made the connector, with a name that is none of a file.
     if (hidden.isEmpty() || !ConnectorValidation.NAME.matcher(connector.name()).matches()) {

@@ -96,17 +96,16 @@ public record UnlistedConnectors(
     Inventory inventory = planContext.inventory();
     Set<String> listed = WantedConnector.settings(inventory).keySet();
     return ConnectorOverlap.among(ConnectorUsage.after(stored, inventory)).stream()
-        .map(
-            each ->
-                overlap(
-                    listed.contains(each.first().name()) ? Level.ERROR : Level.WARNING,
-                    each,
-                    "To part them, "
-                        + each.remedy()
-                        + ". Or delete "
-                        + each.second().name()
-                        + ", which the inventory does not list: "
-                        + removal(each.second().name())))
+        .map(each ->
+            overlap(
+                listed.contains(each.first().name()) ? Level.ERROR : Level.WARNING,
+                each,
+                "To part them, "
+                    + each.remedy()
+                    + ". Or delete "
+                    + each.second().name()
+                    + ", which the inventory does not list: "
+                    + removal(each.second().name())))
         .toList();
   }
 

@@ -50,12 +50,11 @@ public record UnusedSecrets(Connectors connectors) {
     connectors.all().forEach(each -> after.put(each.wanted().name(), each.stored()));
     cluster
         .byName()
-        .forEach(
-            (other, state) -> {
-              if (state.isRetired() || !after.containsKey(other)) {
-                after.put(other, state.settings());
-              }
-            });
+        .forEach((other, state) -> {
+          if (state.isRetired() || !after.containsKey(other)) {
+            after.put(other, state.settings());
+          }
+        });
     return after.values().stream()
         .flatMap(settings -> settings.values().stream())
         .anyMatch(value -> value.contains(SecretsFile.path(name)));

@@ -144,11 +144,8 @@ record CopyRules(KafkaSettings standby) {
     // A message is older when it is copied, so any limit of its age is too low.
     limits
         .keySet()
-        .removeIf(
-            each ->
-                !each.equals(BEFORE)
-                    && !each.equals(DIFFERENCE)
-                    && !isStricter(each, source, copy));
+        .removeIf(each ->
+            !each.equals(BEFORE) && !each.equals(DIFFERENCE) && !isStricter(each, source, copy));
     settings.putAll(limits);
     return unstated(name, settings);
   }
@@ -198,11 +195,10 @@ record CopyRules(KafkaSettings standby) {
   boolean lacksStatedRetention(String name, TopicConfigs source, TopicConfigs copy) {
     TopicConfigs stated = copy.with(stated(name));
     return missingRetention(source, copy).keySet().stream()
-        .anyMatch(
-            each ->
-                each.equals(TopicState.CLEANUP)
-                    ? hasOtherCleanup(stated, copy)
-                    : copy.limit(each) < stated.limit(each));
+        .anyMatch(each ->
+            each.equals(TopicState.CLEANUP)
+                ? hasOtherCleanup(stated, copy)
+                : copy.limit(each) < stated.limit(each));
   }
 
   /** Checks whether a setting says which messages a topic accepts, and not which it keeps. */
@@ -227,10 +223,9 @@ record CopyRules(KafkaSettings standby) {
     settings.put(SEGMENT_BYTES, Integer.toString(LARGEST_MESSAGE));
     settings
         .entrySet()
-        .removeIf(
-            each ->
-                Long.parseLong(copy.values().getOrDefault(each.getKey(), NO_LIMIT))
-                    >= Long.parseLong(each.getValue()));
+        .removeIf(each ->
+            Long.parseLong(copy.values().getOrDefault(each.getKey(), NO_LIMIT))
+                >= Long.parseLong(each.getValue()));
     return unstated(name, settings);
   }
 

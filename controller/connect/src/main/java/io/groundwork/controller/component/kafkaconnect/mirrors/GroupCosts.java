@@ -43,15 +43,14 @@ public final class GroupCosts {
         byGroup.values().stream().flatMap(List::stream).filter(filter).toList();
     List<String> places =
         all.stream()
-            .map(
-                each ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s in %s-%d (%,d)",
-                        each.group(),
-                        each.topic(),
-                        each.partition(),
-                        each.skipped()))
+            .map(each ->
+                String.format(
+                    Locale.ROOT,
+                    "%s in %s-%d (%,d)",
+                    each.group(),
+                    each.topic(),
+                    each.partition(),
+                    each.skipped()))
             .toList();
     return new Count(
         all.stream().mapToLong(GroupPosition::skipped).sum(), NameSample.of(places, MOST_PLACES));

@@ -92,12 +92,9 @@ public final class Mirror {
                     Map.of(
                         all.get(0).host(),
                         all.stream()
-                            .<Resource>map(
-                                each ->
-                                    new KafkaMirror(
-                                        Worker.UNIT,
-                                        each.workers.queried().endpoints(),
-                                        each.route))
+                            .<Resource>map(each ->
+                                new KafkaMirror(
+                                    Worker.UNIT, each.workers.queried().endpoints(), each.route))
                             .toList()))
                 .withSteps(all.stream().map(CopyStep::beforeConnectors).toList()));
   }

@@ -235,16 +235,11 @@ public final class MirrorConnectors {
     selection
         .copies()
         .all()
-        .forEach(
-            topic ->
-                topics.put(
-                    topic,
-                    List.of(
-                        Right.READ,
-                        Right.WRITE,
-                        Right.CREATE,
-                        Right.ALTER,
-                        Right.DESCRIBE_CONFIGS)));
+        .forEach(topic ->
+            topics.put(
+                topic,
+                List.of(
+                    Right.READ, Right.WRITE, Right.CREATE, Right.ALTER, Right.DESCRIBE_CONFIGS)));
     topics.put(selection.pairsTopic(), List.of(Right.READ, Right.WRITE, Right.CREATE));
     topics.put(MirrorRecord.TOPIC, List.of(Right.READ, Right.WRITE, Right.CREATE));
     topics.put(selection.checkpointsTopic(), List.of(Right.READ));

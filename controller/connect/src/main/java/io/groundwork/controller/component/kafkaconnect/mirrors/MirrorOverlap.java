@@ -120,9 +120,8 @@ public record MirrorOverlap(ListedMirror mirror, Map<String, ConnectorState> sto
 
   private boolean runs(ConnectorUsage sink) {
     return WantedConnector.listed(mirror.inventory()).stream()
-        .anyMatch(
-            each ->
-                each.name().equals(sink.name()) && each.state() != ConnectorState.Target.STOPPED);
+        .anyMatch(each ->
+            each.name().equals(sink.name()) && each.state() != ConnectorState.Target.STOPPED);
   }
 
   private boolean isCopiedNow(String group) {

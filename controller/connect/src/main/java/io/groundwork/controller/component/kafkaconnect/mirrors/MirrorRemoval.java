@@ -110,13 +110,11 @@ public record MirrorRemoval(
         new Phase(Worker.NAME, "Remove", Map.of())
             .withSteps(
                 topics.stream()
-                    .<Step>map(
-                        topic ->
-                            new ConnectStep(
-                                topic + " deleted",
-                                brokers.queryHost(),
-                                new TopicQuery.Delete(
-                                    brokers.servers(), topic, Mirror.QUERY_MILLIS)))
+                    .<Step>map(topic ->
+                        new ConnectStep(
+                            topic + " deleted",
+                            brokers.queryHost(),
+                            new TopicQuery.Delete(brokers.servers(), topic, Mirror.QUERY_MILLIS)))
                     .toList()));
     return phases;
   }

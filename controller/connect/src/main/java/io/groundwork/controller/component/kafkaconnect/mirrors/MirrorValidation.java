@@ -173,16 +173,15 @@ public final class MirrorValidation {
   private void checkLoop() {
     mirror
         .loopThrough()
-        .ifPresent(
-            back ->
-                error(
-                    "closes a loop: the mirror "
-                        + back.name()
-                        + " of "
-                        + back.inventory().cluster()
-                        + " copies the same topics from this cluster",
-                    "delete one of the two; after a fail-over, delete the old one from its inventory and run 'groundwork remove --mirror' there",
-                    "topics"));
+        .ifPresent(back ->
+            error(
+                "closes a loop: the mirror "
+                    + back.name()
+                    + " of "
+                    + back.inventory().cluster()
+                    + " copies the same topics from this cluster",
+                "delete one of the two; after a fail-over, delete the old one from its inventory and run 'groundwork remove --mirror' there",
+                "topics"));
   }
 
   private void checkUser(Inventory source, @Nullable String user) {

@@ -69,24 +69,23 @@ final class SourceAcls {
         inSource.stream()
             .collect(Collectors.groupingBy(KafkaAcl::user, TreeMap::new, Collectors.toList()));
     List<String> missing = new ArrayList<>();
-    byUser.forEach(
-        (name, acls) -> {
-          List<KafkaAcl> needed =
-              acls.stream().flatMap(acl -> inTarget(acl, selection)).distinct().toList();
-          UserSettings user = users.get(name);
-          if (needed.stream().noneMatch(acl -> acl.type().equals(TOPIC))
-              || (isOpen && name.equals(AnonymousSettings.USER))) {
-            return;
-          }
-          if (user == null) {
-            missing.add("user " + name);
-          } else {
-            List<KafkaAcl> granted = ClusterAccounts.acls(name, user);
-            needed.stream()
-                .filter(acl -> !isGranted(acl, granted))
-                .forEach(acl -> missing.add(acl.text()));
-          }
-        });
+    byUser.forEach((name, acls) -> {
+      List<KafkaAcl> needed =
+          acls.stream().flatMap(acl -> inTarget(acl, selection)).distinct().toList();
+      UserSettings user = users.get(name);
+      if (needed.stream().noneMatch(acl -> acl.type().equals(TOPIC))
+          || (isOpen && name.equals(AnonymousSettings.USER))) {
+        return;
+      }
+      if (user == null) {
+        missing.add("user " + name);
+      } else {
+        List<KafkaAcl> granted = ClusterAccounts.acls(name, user);
+        needed.stream()
+            .filter(acl -> !isGranted(acl, granted))
+            .forEach(acl -> missing.add(acl.text()));
+      }
+    });
     return missing;
   }
 
@@ -116,16 +115,14 @@ final class SourceAcls {
   /** Any ACL on a topic or group also allows describing it. */
   private static boolean isGranted(KafkaAcl needed, List<KafkaAcl> granted) {
     return granted.stream()
-        .filter(
-            each ->
-                each.type().equals(needed.type())
-                    && new NamePatterns(List.of(each.name())).matches(needed.name()))
+        .filter(each ->
+            each.type().equals(needed.type())
+                && new NamePatterns(List.of(each.name())).matches(needed.name()))
         .map(KafkaAcl::operation)
-        .anyMatch(
-            operation ->
-                operation.equals("ALL")
-                    || operation.equals(needed.operation())
-                    || needed.operation().equals("DESCRIBE"));
+        .anyMatch(operation ->
+            operation.equals("ALL")
+                || operation.equals(needed.operation())
+                || needed.operation().equals("DESCRIBE"));
   }
 
   private static String words(KafkaAcl acl) {

@@ -38,13 +38,12 @@ public record UnlistedMirrors(Inventory inventory, Workers workers) {
     }
     List<Finding> found = new ArrayList<>();
     new TreeMap<>(target.answer().mirrors())
-        .forEach(
-            (name, stored) -> {
-              Failover failover = stored.failover();
-              if (failover != null && ListedMirror.named(inventory, name).isEmpty()) {
-                found.addAll(describe(name, failover));
-              }
-            });
+        .forEach((name, stored) -> {
+          Failover failover = stored.failover();
+          if (failover != null && ListedMirror.named(inventory, name).isEmpty()) {
+            found.addAll(describe(name, failover));
+          }
+        });
     return found;
   }
 

@@ -72,9 +72,8 @@ public record LoadedPlugins(Workers workers) {
                 .limit(1)
                 .flatMap(worker -> ask(worker, nodeQueries).stream())
                 .flatMap(List::stream)
-                .filter(
-                    each ->
-                        each.isConnector() && !each.className().startsWith("org.apache.kafka.")));
+                .filter(each ->
+                    each.isConnector() && !each.className().startsWith("org.apache.kafka.")));
     return classes.isEmpty()
         ? List.of()
         : List.of(

@@ -50,11 +50,10 @@ public record PluginChecks(
       }
     }
     List<PluginsLoad> scans = new ArrayList<>();
-    bySet.forEach(
-        (set, alike) -> {
-          HostJdk jdk = HostJdk.of(planContext, alike.get(0).host());
-          scans.add(new PluginsLoad(workers, alike, set, jdk, connectors));
-        });
+    bySet.forEach((set, alike) -> {
+      HostJdk jdk = HostJdk.of(planContext, alike.get(0).host());
+      scans.add(new PluginsLoad(workers, alike, set, jdk, connectors));
+    });
     return scans;
   }
 }

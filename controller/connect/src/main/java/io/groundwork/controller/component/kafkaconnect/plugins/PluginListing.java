@@ -77,9 +77,8 @@ record PluginListing(List<Row> rows, List<String> builtIn, List<LoggedError> err
   private Optional<LoggedError> versionError(String className) {
     return errors.stream()
         .filter(each -> each.message().startsWith(NO_VERSION) && each.names(className))
-        .filter(
-            each ->
-                each.exception().matches(".*(ClassNotFound|NoClassDef|NoSuchMethod|NoSuchField).*"))
+        .filter(each ->
+            each.exception().matches(".*(ClassNotFound|NoClassDef|NoSuchMethod|NoSuchField).*"))
         .findFirst();
   }
 

@@ -63,18 +63,17 @@ public record PluginSet(
     DownloadPlace inherited = WorkerRelease.download(inventory, host);
     return new TreeMap<>(Worker.settings(host).plugins())
         .entrySet().stream()
-            .map(
-                each ->
-                    new ArchiveSpec(
-                            setting(each.getKey()),
-                            null,
-                            each.getValue().archive(),
-                            each.getValue().sha512(),
-                            each.getValue().sha256(),
-                            host.name(),
-                            ArchiveInfo.Content.PLUGIN,
-                            DownloadPlace.HERE)
-                        .downloadedOn(each.getValue().download(), inherited))
+            .map(each ->
+                new ArchiveSpec(
+                        setting(each.getKey()),
+                        null,
+                        each.getValue().archive(),
+                        each.getValue().sha512(),
+                        each.getValue().sha256(),
+                        host.name(),
+                        ArchiveInfo.Content.PLUGIN,
+                        DownloadPlace.HERE)
+                    .downloadedOn(each.getValue().download(), inherited))
             .toList();
   }
 
@@ -155,13 +154,12 @@ public record PluginSet(
   /** Returns the plug-ins whose archives say that they need a newer Java. */
   public List<Issue> tooNewFor(HostJdk jdk) {
     List<Issue> refusals = new ArrayList<>();
-    byName.forEach(
-        (name, file) -> {
-          int needed = Integer.parseInt(file.release().getOrDefault(ArchiveInfo.NEEDED_JAVA, "0"));
-          if (needed > jdk.feature()) {
-            refusals.add(newerJava(name, needed, jdk));
-          }
-        });
+    byName.forEach((name, file) -> {
+      int needed = Integer.parseInt(file.release().getOrDefault(ArchiveInfo.NEEDED_JAVA, "0"));
+      if (needed > jdk.feature()) {
+        refusals.add(newerJava(name, needed, jdk));
+      }
+    });
     return refusals;
   }
 

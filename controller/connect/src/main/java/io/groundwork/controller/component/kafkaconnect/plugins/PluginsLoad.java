@@ -95,10 +95,8 @@ record PluginsLoad(
     HostAnswer.Plugins scan = scan(nodeQueries).optional().orElse(null);
     if (scan != null && scan.unchecked() == null) {
       refusals(PluginListing.parse(scan), reportedInUse(nodeQueries).orElse(List.of()))
-          .forEach(
-              each ->
-                  findings.add(
-                      Finding.of(null, ConnectChecklist.CONNECT_PLUGINS, Level.ERROR, each)));
+          .forEach(each ->
+              findings.add(Finding.of(null, ConnectChecklist.CONNECT_PLUGINS, Level.ERROR, each)));
     }
   }
 
@@ -168,35 +166,32 @@ record PluginsLoad(
     return Optional.of(
         listing
             .cause(directory)
-            .map(
-                cause ->
-                    new Issue(
-                        "plug-in " + name + " does not load with " + runtime(),
-                        cause,
-                        "Set "
-                            + setting
-                            + " to a complete release for this Kafka, or set kafka-connect.version to one that it supports."))
-            .orElseGet(
-                () ->
-                    new Issue(
-                        "plug-in " + name + " has no class that Connect can use",
-                        "plug-ins do not see each other, so a library alone is of no use",
-                        "Set "
-                            + setting
-                            + " to an archive with the connector and all its libraries.")));
+            .map(cause ->
+                new Issue(
+                    "plug-in " + name + " does not load with " + runtime(),
+                    cause,
+                    "Set "
+                        + setting
+                        + " to a complete release for this Kafka, or set kafka-connect.version to one that it supports."))
+            .orElseGet(() ->
+                new Issue(
+                    "plug-in " + name + " has no class that Connect can use",
+                    "plug-ins do not see each other, so a library alone is of no use",
+                    "Set "
+                        + setting
+                        + " to an archive with the connector and all its libraries.")));
   }
 
   private String whyMissing(UsedClass used, PluginListing listing) {
     return listing.rows().stream()
         .filter(row -> used.means(row.className()))
         .findFirst()
-        .map(
-            row ->
-                listing.isUsable(row)
-                    ? "it has no manifest, which " + Worker.DISCOVERY + " requires"
-                    : "it does not load with "
-                        + runtime()
-                        + listing.cause(row).map(cause -> ": " + cause).orElse(""))
+        .map(row ->
+            listing.isUsable(row)
+                ? "it has no manifest, which " + Worker.DISCOVERY + " requires"
+                : "it does not load with "
+                    + runtime()
+                    + listing.cause(row).map(cause -> ": " + cause).orElse(""))
         .orElse("neither Kafka nor a plug-in of the inventory has it");
   }
 
@@ -243,12 +238,11 @@ record PluginsLoad(
 
   private static List<UsedClass> classes(Map<String, ConnectorState> connectors) {
     List<UsedClass> used = new ArrayList<>();
-    connectors.forEach(
-        (name, state) -> {
-          if (state.connector().state() != ConnectorState.State.STOPPED) {
-            used.addAll(UsedClass.in("connector " + name, state.settings()));
-          }
-        });
+    connectors.forEach((name, state) -> {
+      if (state.connector().state() != ConnectorState.State.STOPPED) {
+        used.addAll(UsedClass.in("connector " + name, state.settings()));
+      }
+    });
     return used;
   }
 }

@@ -28,12 +28,11 @@ public record UsedClass(String user, String setting, String name) {
   static List<UsedClass> in(String user, Map<String, String> settings) {
     List<UsedClass> used = new ArrayList<>();
     new TreeMap<>(settings)
-        .forEach(
-            (setting, value) -> {
-              if (namesClass(setting, settings) && !value.isBlank() && !value.contains("${")) {
-                used.add(new UsedClass(user, setting, value.strip()));
-              }
-            });
+        .forEach((setting, value) -> {
+          if (namesClass(setting, settings) && !value.isBlank() && !value.contains("${")) {
+            used.add(new UsedClass(user, setting, value.strip()));
+          }
+        });
     return used;
   }
 

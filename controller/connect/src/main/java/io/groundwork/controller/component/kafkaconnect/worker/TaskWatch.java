@@ -115,17 +115,16 @@ final class TaskWatch {
     Map<String, Instance> all = new TreeMap<>();
     connectors
         .byName()
-        .forEach(
-            (name, state) -> {
-              if (state.connector().state() != State.STOPPED
-                  && !isIgnored.test(name, state)
-                  && !(state.hasFailure() && excused.contains(name))) {
-                all.put("connector " + name, state.connector());
-                for (int id = 0; id < state.tasks().size(); id++) {
-                  all.put(TASK + id + " of " + name, state.tasks().get(id));
-                }
-              }
-            });
+        .forEach((name, state) -> {
+          if (state.connector().state() != State.STOPPED
+              && !isIgnored.test(name, state)
+              && !(state.hasFailure() && excused.contains(name))) {
+            all.put("connector " + name, state.connector());
+            for (int id = 0; id < state.tasks().size(); id++) {
+              all.put(TASK + id + " of " + name, state.tasks().get(id));
+            }
+          }
+        });
     return all;
   }
 
@@ -139,15 +138,14 @@ final class TaskWatch {
     return idle.entrySet().stream()
         .filter(each -> each.getValue().state() == State.FAILED)
         .findFirst()
-        .map(
-            each ->
-                new Verdict.Never(
-                    "%s ran before the restart, and has failed on %s: %s. No further worker restarts. Take the change back, or run the command again to go on without it"
-                        .formatted(
-                            each.getKey(),
-                            each.getValue().worker(),
-                            Objects.requireNonNullElse(
-                                each.getValue().cause(), "no cause is stored"))));
+        .map(each ->
+            new Verdict.Never(
+                "%s ran before the restart, and has failed on %s: %s. No further worker restarts. Take the change back, or run the command again to go on without it"
+                    .formatted(
+                        each.getKey(),
+                        each.getValue().worker(),
+                        Objects.requireNonNullElse(
+                            each.getValue().cause(), "no cause is stored"))));
   }
 
   private static Verdict waiting(Map<String, Instance> idle) {
@@ -158,9 +156,8 @@ final class TaskWatch {
     int tasks =
         (int)
             working.entrySet().stream()
-                .filter(
-                    each ->
-                        each.getKey().startsWith(TASK) && each.getValue().state() == State.RUNNING)
+                .filter(each ->
+                    each.getKey().startsWith(TASK) && each.getValue().state() == State.RUNNING)
                 .count();
     return Format.count(tasks, "task")
         + " running"

@@ -84,12 +84,11 @@ public final class WorkerIdentity {
     lines.put(HTTPS + "client.auth", "required");
     lines.put(HTTPS + "key.password", KeyStores.PASSWORD);
     Map.of("keystore", KeyStores.KEY_FILE, "truststore", KeyStores.TRUSTED_FILE)
-        .forEach(
-            (store, file) -> {
-              lines.put(HTTPS + store + ".type", "PKCS12");
-              lines.put(HTTPS + store + ".location", STORES + "/" + file);
-              lines.put(HTTPS + store + ".password", KeyStores.PASSWORD);
-            });
+        .forEach((store, file) -> {
+          lines.put(HTTPS + store + ".type", "PKCS12");
+          lines.put(HTTPS + store + ".location", STORES + "/" + file);
+          lines.put(HTTPS + store + ".password", KeyStores.PASSWORD);
+        });
     return lines;
   }
 

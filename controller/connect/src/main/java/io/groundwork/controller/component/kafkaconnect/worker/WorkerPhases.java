@@ -178,10 +178,9 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     public Verdict attempt(NodeTrials nodeTrials) {
       for (Worker worker : workers.reachable()) {
         QueryResult<Answer.Text> result =
-            worker.ask(
-                at ->
-                    nodeTrials.attempt(
-                        worker.name(), new ConnectQuery.ReachLeader(at, Worker.REST_MILLIS)));
+            worker.ask(at ->
+                nodeTrials.attempt(
+                    worker.name(), new ConnectQuery.ReachLeader(at, Worker.REST_MILLIS)));
         if (!result.isAnswered()) {
           return new Verdict.NotYet(worker.name() + ": " + result.why());
         }

@@ -59,9 +59,8 @@ class ConnectorReviewTest {
     assertThat(review(false)).isEmpty();
     assertThat(findings.notes()).containsExactly("connector shop: validated by its plug-in");
     assertThat(cluster.queries)
-        .anyMatch(
-            query ->
-                query instanceof ConnectQuery.Validate v && v.settings().containsValue("hunter2"));
+        .anyMatch(query ->
+            query instanceof ConnectQuery.Validate v && v.settings().containsValue("hunter2"));
   }
 
   @Test

@@ -108,11 +108,10 @@ class CopyStagesTest implements NodeChanges {
     run.onStep.accept(CopyStep.beforeConnectors(clusters.mirror()));
     run.runAll(stages, Timing.FOLLOW_UP);
     return run.events.stream()
-        .flatMap(
-            each ->
-                each instanceof Finding found
-                    ? Stream.of(found.level() + " " + found.seen())
-                    : Stream.of())
+        .flatMap(each ->
+            each instanceof Finding found
+                ? Stream.of(found.level() + " " + found.seen())
+                : Stream.of())
         .toList();
   }
 

@@ -192,12 +192,11 @@ class MirrorReadinessTest {
 
     Map<String, String> settings =
         clusters.standby.resources(Worker.NAME, "c1").stream()
-            .flatMap(
-                each ->
-                    each instanceof KafkaConnector connector
-                            && connector.name().equals(MirrorClusters.MESSAGES)
-                        ? Stream.of(connector)
-                        : Stream.of())
+            .flatMap(each ->
+                each instanceof KafkaConnector connector
+                        && connector.name().equals(MirrorClusters.MESSAGES)
+                    ? Stream.of(connector)
+                    : Stream.of())
             .findFirst()
             .orElseThrow()
             .settings();

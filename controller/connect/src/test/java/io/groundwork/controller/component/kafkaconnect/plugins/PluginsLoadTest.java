@@ -208,9 +208,8 @@ class PluginsLoadTest {
     List<ArchiveSpec> specs =
         PluginSet.archives(cluster.hosts.inventory(), cluster.hosts.host("c1"));
 
-    assertThatThrownBy(
-            () ->
-                new InventoryArchives(folder, folder, DownloadListener.SILENT, null).resolve(specs))
+    assertThatThrownBy(() ->
+            new InventoryArchives(folder, folder, DownloadListener.SILENT, null).resolve(specs))
         .isInstanceOfSatisfying(
             InventoryArchives.UnusableArchivesException.class,
             e ->

@@ -105,28 +105,27 @@ public record ClassesFound(
     if (found != null && found.unchecked() == null) {
       HostCheck check = new HostCheck(findings, host, ProgramChecklist.PROPERTY_CLASS);
       String why = component + ".service does not start without it";
-      classes.forEach(
-          (name, property) -> {
-            List<String> jars = found.jarsByClass().getOrDefault(name, List.of());
-            // Unpacking again restores what is missing or changed of the product itself.
-            if (!deleted.isEmpty() && (jars.isEmpty() || OWN.matcher(name).lookingAt())) {
-              return;
-            }
-            String seen =
-                jars.isEmpty()
-                    ? missing(name)
-                    : property
-                        + " names the class "
-                        + name
-                        + ", which is only in "
-                        + jars.get(0)
-                        + ", and install would delete this file";
-            if (deleted.containsAll(jars) && isCertain) {
-              check.error(seen, why, action);
-            } else if (deleted.containsAll(jars)) {
-              check.warning(seen, why + ", unless a drop-in of the unit adds it", action);
-            }
-          });
+      classes.forEach((name, property) -> {
+        List<String> jars = found.jarsByClass().getOrDefault(name, List.of());
+        // Unpacking again restores what is missing or changed of the product itself.
+        if (!deleted.isEmpty() && (jars.isEmpty() || OWN.matcher(name).lookingAt())) {
+          return;
+        }
+        String seen =
+            jars.isEmpty()
+                ? missing(name)
+                : property
+                    + " names the class "
+                    + name
+                    + ", which is only in "
+                    + jars.get(0)
+                    + ", and install would delete this file";
+        if (deleted.containsAll(jars) && isCertain) {
+          check.error(seen, why, action);
+        } else if (deleted.containsAll(jars)) {
+          check.warning(seen, why + ", unless a drop-in of the unit adds it", action);
+        }
+      });
     }
   }
 }

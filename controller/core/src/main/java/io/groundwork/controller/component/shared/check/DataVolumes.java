@@ -37,12 +37,10 @@ public final class DataVolumes {
   public static Optional<Facts.Mount> muchLarger(Facts facts, String path) {
     return PathFileSystem.findMount(facts, path)
         .filter(own -> SYSTEM.contains(own.path()) && own.size() > 0)
-        .flatMap(
-            own ->
-                facts.mounts().stream()
-                    .filter(each -> LOCAL.contains(each.type()) && !each.options().contains("ro"))
-                    .filter(
-                        each -> isForData(each.path()) && each.free() > MUCH_LARGER * own.size())
-                    .max(Comparator.comparingLong(Facts.Mount::free)));
+        .flatMap(own ->
+            facts.mounts().stream()
+                .filter(each -> LOCAL.contains(each.type()) && !each.options().contains("ro"))
+                .filter(each -> isForData(each.path()) && each.free() > MUCH_LARGER * own.size())
+                .max(Comparator.comparingLong(Facts.Mount::free)));
   }
 }

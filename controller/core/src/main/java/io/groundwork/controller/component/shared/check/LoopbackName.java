@@ -79,10 +79,8 @@ public final class LoopbackName {
 
   public static boolean isOnLoopback(Facts facts, String name) {
     return lines(facts.text(HOSTS_LINES).orElse(""))
-        .anyMatch(
-            words ->
-                HostsFile.isLoopback(words.get(0))
-                    && words.stream().anyMatch(name::equalsIgnoreCase));
+        .anyMatch(words ->
+            HostsFile.isLoopback(words.get(0)) && words.stream().anyMatch(name::equalsIgnoreCase));
   }
 
   /** Returns the words of each line in a text of /etc/hosts, without comments. */

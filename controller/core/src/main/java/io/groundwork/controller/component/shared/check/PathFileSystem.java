@@ -102,16 +102,8 @@ public final class PathFileSystem {
   private static String describeFullDisk(Facts facts, String path) {
     return findMount(facts, path)
         .filter(PathFileSystem::isFull)
-        .map(
-            m ->
-                path
-                    + ": "
-                    + megabytes(m.free())
-                    + " free on "
-                    + m.path()
-                    + " ("
-                    + m.source()
-                    + ")")
+        .map(m ->
+            path + ": " + megabytes(m.free()) + " free on " + m.path() + " (" + m.source() + ")")
         .orElse("");
   }
 

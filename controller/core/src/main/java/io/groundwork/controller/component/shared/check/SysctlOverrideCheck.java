@@ -29,17 +29,16 @@ public record SysctlOverrideCheck(NodeQueries nodeQueries, String host, Level le
       overrides
           .answer()
           .byKey()
-          .forEach(
-              (key, lines) ->
-                  check.obstacle(
-                      level,
-                      key
-                          + " must be "
-                          + settings.get(key)
-                          + ", but "
-                          + ConfigurationLine.describe(lines),
-                      "that file is read after Groundwork's, so its value applies after the next boot or 'sysctl --system'",
-                      ConfigurationLine.commentOut(lines)));
+          .forEach((key, lines) ->
+              check.obstacle(
+                  level,
+                  key
+                      + " must be "
+                      + settings.get(key)
+                      + ", but "
+                      + ConfigurationLine.describe(lines),
+                  "that file is read after Groundwork's, so its value applies after the next boot or 'sysctl --system'",
+                  ConfigurationLine.commentOut(lines)));
     } else {
       check.warning(
           "the files with kernel settings cannot be read: " + overrides.why(),

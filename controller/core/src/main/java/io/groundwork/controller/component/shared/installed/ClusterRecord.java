@@ -35,12 +35,11 @@ public record ClusterRecord(String name, String address, Map<String, List<String
     Map<String, String> lines =
         StartedProperties.parse(String.join("\n", RecordKind.CLUSTER.lines(text)));
     Map<String, List<String>> marks = new TreeMap<>();
-    lines.forEach(
-        (key, value) -> {
-          if (key.contains(".")) {
-            marks.put(key, List.of(value.split("\t", -1)));
-          }
-        });
+    lines.forEach((key, value) -> {
+      if (key.contains(".")) {
+        marks.put(key, List.of(value.split("\t", -1)));
+      }
+    });
     String name = lines.get("name");
     if (name == null) {
       throw RecordKind.damaged();

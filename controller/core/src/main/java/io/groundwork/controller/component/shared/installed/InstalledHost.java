@@ -161,12 +161,11 @@ public record InstalledHost(
   /** Returns a component's id and further settings, by their name in the inventory. */
   public Map<String, String> settings(String component) {
     Map<String, String> settings = new TreeMap<>();
-    marks.forEach(
-        (key, values) -> {
-          if (component(key).equals(component) && isSetting(key)) {
-            settings.put(key.substring(component.length() + 1), String.join(", ", values));
-          }
-        });
+    marks.forEach((key, values) -> {
+      if (component(key).equals(component) && isSetting(key)) {
+        settings.put(key.substring(component.length() + 1), String.join(", ", values));
+      }
+    });
     return settings;
   }
 
@@ -198,14 +197,13 @@ public record InstalledHost(
   /** Returns the host after these components were uninstalled. */
   public InstalledHost without(Set<String> components, boolean keepsData) {
     Map<String, List<String>> rest = new TreeMap<>();
-    marks.forEach(
-        (key, values) -> {
-          if (!components.contains(component(key))) {
-            rest.put(key, values);
-          } else if (keepsData && (key.endsWith("." + DIRECTORIES) || key.endsWith("." + KEPT))) {
-            rest.put(key(component(key), KEPT), values);
-          }
-        });
+    marks.forEach((key, values) -> {
+      if (!components.contains(component(key))) {
+        rest.put(key, values);
+      } else if (keepsData && (key.endsWith("." + DIRECTORIES) || key.endsWith("." + KEPT))) {
+        rest.put(key(component(key), KEPT), values);
+      }
+    });
     return new InstalledHost(
         name, address, roles.stream().filter(role -> !components.contains(role)).toList(), rest);
   }

@@ -58,24 +58,22 @@ public record InstalledHosts(long serial, List<InstalledHost> hosts) {
       throw RecordKind.damaged();
     }
     Map<String, Map<String, List<String>>> byHost = new TreeMap<>();
-    lines.forEach(
-        (key, value) -> {
-          String[] parts = key.split("/", 2);
-          if (parts.length == 2) {
-            byHost
-                .computeIfAbsent(parts[0], host -> new TreeMap<>())
-                .put(parts[1], value.isEmpty() ? List.of() : List.of(value.split("\t", -1)));
-          }
-        });
+    lines.forEach((key, value) -> {
+      String[] parts = key.split("/", 2);
+      if (parts.length == 2) {
+        byHost
+            .computeIfAbsent(parts[0], host -> new TreeMap<>())
+            .put(parts[1], value.isEmpty() ? List.of() : List.of(value.split("\t", -1)));
+      }
+    });
     List<InstalledHost> hosts = new ArrayList<>();
-    byHost.forEach(
-        (name, marks) -> {
-          String address = String.join("", marks.getOrDefault(ADDRESS, List.of()));
-          List<String> roles = marks.getOrDefault(ROLES, List.of());
-          marks.remove(ADDRESS);
-          marks.remove(ROLES);
-          hosts.add(new InstalledHost(name, address, roles, Collections.unmodifiableMap(marks)));
-        });
+    byHost.forEach((name, marks) -> {
+      String address = String.join("", marks.getOrDefault(ADDRESS, List.of()));
+      List<String> roles = marks.getOrDefault(ROLES, List.of());
+      marks.remove(ADDRESS);
+      marks.remove(ROLES);
+      hosts.add(new InstalledHost(name, address, roles, Collections.unmodifiableMap(marks)));
+    });
     return new InstalledHosts(Long.parseLong(serial), hosts);
   }
 
@@ -99,14 +97,12 @@ public record InstalledHosts(long serial, List<InstalledHost> hosts) {
             .max(Comparator.comparingLong(InstalledHosts::serial))
             .orElse(NONE);
     List<InstalledHost> hosts = new ArrayList<>(newest.hosts);
-    copies.forEach(
-        (host, copy) ->
-            copy.find(inventory, host)
-                .ifPresent(
-                    own -> {
-                      newest.find(inventory, host).ifPresent(hosts::remove);
-                      hosts.add(own);
-                    }));
+    copies.forEach((host, copy) ->
+        copy.find(inventory, host)
+            .ifPresent(own -> {
+              newest.find(inventory, host).ifPresent(hosts::remove);
+              hosts.add(own);
+            }));
     for (Host host : inventory.hosts().values()) {
       Facts own = facts.get(host.name());
       if (own != null && own.text(REQUEST).isEmpty() && !new InstalledMachine(own).isInstalled()) {
@@ -123,15 +119,13 @@ public record InstalledHosts(long serial, List<InstalledHost> hosts) {
     return hosts.stream()
         .filter(each -> each.address().equals(host.address()))
         .max(Comparator.comparing(each -> each.name().equals(host.name())))
-        .or(
-            () ->
-                hosts.stream()
-                    .filter(each -> each.name().equals(host.name()))
-                    .filter(
-                        each ->
-                            inventory.hosts().values().stream()
-                                .noneMatch(other -> other.address().equals(each.address())))
-                    .findFirst());
+        .or(() ->
+            hosts.stream()
+                .filter(each -> each.name().equals(host.name()))
+                .filter(each ->
+                    inventory.hosts().values().stream()
+                        .noneMatch(other -> other.address().equals(each.address())))
+                .findFirst());
   }
 
   /** Returns the hosts that the inventory has under neither their address nor their name. */

@@ -52,17 +52,15 @@ public record LoopbackMembers(PlanContext planContext, MemberComponent component
   /** Returns an error for each of these members. */
   public List<Finding> findings() {
     return members().stream()
-        .filter(
-            host ->
-                planContext.inventory().hosts().size() > 1
-                    || LoopbackName.leadsOutside(planContext, host))
-        .flatMap(
-            host ->
-                ports(host)
-                    .onLoopback(planContext.facts(host).listeners())
-                    .filter(socket -> socket.unit().equals(unit()))
-                    .map(socket -> finding(host, socket))
-                    .stream())
+        .filter(host ->
+            planContext.inventory().hosts().size() > 1
+                || LoopbackName.leadsOutside(planContext, host))
+        .flatMap(host ->
+            ports(host)
+                .onLoopback(planContext.facts(host).listeners())
+                .filter(socket -> socket.unit().equals(unit()))
+                .map(socket -> finding(host, socket))
+                .stream())
         .toList();
   }
 

@@ -54,15 +54,14 @@ public record KeptFiles(
 
   private Set<String> paths() {
     List<String> texts = new ArrayList<>();
-    properties.forEach(
-        (name, value) -> {
-          PROVIDED.matcher(value).results().forEach(file -> texts.add(file.group(1)));
-          if (name.endsWith(".location")) {
-            texts.add(value);
-          } else if (name.endsWith("sasl.jaas.config")) {
-            KEYTAB.matcher(value).results().forEach(file -> texts.add(file.group(1)));
-          }
-        });
+    properties.forEach((name, value) -> {
+      PROVIDED.matcher(value).results().forEach(file -> texts.add(file.group(1)));
+      if (name.endsWith(".location")) {
+        texts.add(value);
+      } else if (name.endsWith("sasl.jaas.config")) {
+        KEYTAB.matcher(value).results().forEach(file -> texts.add(file.group(1)));
+      }
+    });
     jvmOptions.stream().filter(each -> READ_OPTION.matcher(each).matches()).forEach(texts::add);
     return texts.stream()
         .flatMap(text -> PATH.matcher(text).results())
@@ -125,10 +124,9 @@ public record KeptFiles(
       return copied.isEmpty()
           ? text
           : PATH.matcher(text)
-              .replaceAll(
-                  path ->
-                      Matcher.quoteReplacement(
-                          copied.contains(path.group()) ? files.copy(path.group()) : path.group()));
+              .replaceAll(path ->
+                  Matcher.quoteReplacement(
+                      copied.contains(path.group()) ? files.copy(path.group()) : path.group()));
     }
 
     /** Returns the same for all values. */

@@ -123,10 +123,9 @@ public record LogFile(
           configurations(service).stream()
               .flatMap(path -> ServiceStartRecord.text(facts, unit, path).stream())
               .limit(1)
-              .anyMatch(
-                  text ->
-                      text.equals(ReleasedTexts.withoutThreshold(text))
-                          && VERBOSE.matcher(text).find());
+              .anyMatch(text ->
+                  text.equals(ReleasedTexts.withoutThreshold(text))
+                      && VERBOSE.matcher(text).find());
       if (floods && facts.isListening(unit) && of(host, service, facts).isVerbose()) {
         check.warning(
             unit + " sends DEBUG or TRACE to the journal until its next start",
@@ -183,21 +182,20 @@ public record LogFile(
           .ifPresent(
               mount -> byMount.computeIfAbsent(mount, key -> new ArrayList<>()).add(service));
     }
-    byMount.forEach(
-        (mount, sharing) -> {
-          long bytes = sharing.stream().mapToLong(each -> of(host, each, facts).mostBytes()).sum();
-          if (bytes > mount.size() / 2) {
-            check.warning(
-                "the logs of %s can grow to %s, and %s has %s"
-                    .formatted(
-                        String.join(", ", sharing),
-                        PathFileSystem.megabytes(bytes),
-                        mount.path(),
-                        PathFileSystem.megabytes(mount.size())),
-                "other files may find no room",
-                "Lower logging.size or logging.keep, set logging.directory, or enlarge the file system.");
-          }
-        });
+    byMount.forEach((mount, sharing) -> {
+      long bytes = sharing.stream().mapToLong(each -> of(host, each, facts).mostBytes()).sum();
+      if (bytes > mount.size() / 2) {
+        check.warning(
+            "the logs of %s can grow to %s, and %s has %s"
+                .formatted(
+                    String.join(", ", sharing),
+                    PathFileSystem.megabytes(bytes),
+                    mount.path(),
+                    PathFileSystem.megabytes(mount.size())),
+            "other files may find no room",
+            "Lower logging.size or logging.keep, set logging.directory, or enlarge the file system.");
+      }
+    });
   }
 
   private static Optional<Facts.Mount> mount(Host host, String service, Facts facts) {

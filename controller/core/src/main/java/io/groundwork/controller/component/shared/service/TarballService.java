@@ -190,11 +190,10 @@ public final class TarballService {
     return configuration.stream()
         .filter(each -> !isPending() && LogFile.configurations(name).contains(each.startupFile()))
         .map(File.class::cast)
-        .filter(
-            file ->
-                textByPath
-                    .apply(file.path())
-                    .equals(Optional.of(ReleasedTexts.withoutThreshold(file.content()))))
+        .filter(file ->
+            textByPath
+                .apply(file.path())
+                .equals(Optional.of(ReleasedTexts.withoutThreshold(file.content()))))
         .toList();
   }
 
@@ -250,10 +249,9 @@ public final class TarballService {
     return former.stream()
         .filter(member -> member.unit().equals(unit.name()))
         .findFirst()
-        .map(
-            member ->
-                new Takeover(
-                    member.target(), unit.user(), own, files, Objects.requireNonNull(log).path()));
+        .map(member ->
+            new Takeover(
+                member.target(), unit.user(), own, files, Objects.requireNonNull(log).path()));
   }
 
   private List<Resource> unpack() {

@@ -22,15 +22,13 @@ public final class PortConflict {
       Inventory inventory, Host host, String component, int port, UnaryOperator<String> hint) {
     return Components.of(inventory).stream()
         .filter(c -> !c.schema().name().equals(component) && host.has(c.schema().name()))
-        .flatMap(
-            c ->
-                c.requirements(inventory, host).ports().stream()
-                    .filter(other -> other.first() <= port && port <= other.last())
-                    .map(
-                        other ->
-                            new Violation(
-                                "port " + port + " is also " + other.what(),
-                                hint.apply(c.schema().name()))))
+        .flatMap(c ->
+            c.requirements(inventory, host).ports().stream()
+                .filter(other -> other.first() <= port && port <= other.last())
+                .map(other ->
+                    new Violation(
+                        "port " + port + " is also " + other.what(),
+                        hint.apply(c.schema().name()))))
         .findFirst()
         .orElse(null);
   }

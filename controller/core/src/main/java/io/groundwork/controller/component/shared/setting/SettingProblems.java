@@ -64,11 +64,9 @@ public final class SettingProblems {
         }
       }
     }
-    found.forEach(
-        (name, violations) ->
-            violations.forEach(
-                (violation, where) ->
-                    report(violation, where, where.size() == hosts.size(), "properties", name)));
+    found.forEach((name, violations) ->
+        violations.forEach((violation, where) ->
+            report(violation, where, where.size() == hosts.size(), "properties", name)));
   }
 
   /**

@@ -28,15 +28,14 @@ record AccountFindings(Brokers brokers, AccountReview review) {
   List<Finding> olderThanRecord() {
     List<Finding> findings = new ArrayList<>();
     byUser(review.unexplained())
-        .forEach(
-            (user, acls) ->
-                findings.add(
-                    Finding.warning(
-                        null,
-                        SecurityChecklist.ACLS_SURPLUS,
-                        user + " has ACLs that the inventory lacks: " + texts(acls),
-                        "they stay, because Groundwork had no record yet of which ones it granted",
-                        "List them in the inventory, or remove them. " + removal(acls))));
+        .forEach((user, acls) ->
+            findings.add(
+                Finding.warning(
+                    null,
+                    SecurityChecklist.ACLS_SURPLUS,
+                    user + " has ACLs that the inventory lacks: " + texts(acls),
+                    "they stay, because Groundwork had no record yet of which ones it granted",
+                    "List them in the inventory, or remove them. " + removal(acls))));
     for (String user : review.formerLogins()) {
       findings.add(
           Finding.warning(
@@ -73,16 +72,15 @@ record AccountFindings(Brokers brokers, AccountReview review) {
   List<Finding> inherited() {
     List<Finding> findings = new ArrayList<>();
     byUser(review.inherited())
-        .forEach(
-            (user, acls) ->
-                findings.add(
-                    Finding.error(
-                        null,
-                        SecurityChecklist.ACLS_INHERITED,
-                        "the new user " + user + " would inherit ACLs: " + texts(acls),
-                        "its name has them already, and Groundwork has no record of granting them",
-                        "Give the user another name, list them in the inventory, or remove them. "
-                            + removal(acls))));
+        .forEach((user, acls) ->
+            findings.add(
+                Finding.error(
+                    null,
+                    SecurityChecklist.ACLS_INHERITED,
+                    "the new user " + user + " would inherit ACLs: " + texts(acls),
+                    "its name has them already, and Groundwork has no record of granting them",
+                    "Give the user another name, list them in the inventory, or remove them. "
+                        + removal(acls))));
     return findings;
   }
 

@@ -92,10 +92,9 @@ public final class AccountStages implements LiveStages {
   private boolean selectsAccounts(PlanContext planContext) {
     return Components.of(planContext.inventory()).stream()
         .filter(each -> run.selectedComponents().contains(each.schema().name()))
-        .anyMatch(
-            each ->
-                each instanceof ServiceAccounts
-                    || Set.of(Broker.NAME, SecuritySettings.NAME).contains(each.schema().name()));
+        .anyMatch(each ->
+            each instanceof ServiceAccounts
+                || Set.of(Broker.NAME, SecuritySettings.NAME).contains(each.schema().name()));
   }
 
   @Override

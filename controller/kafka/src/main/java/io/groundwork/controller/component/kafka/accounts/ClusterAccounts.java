@@ -99,14 +99,13 @@ public final class ClusterAccounts {
     Map<String, List<Resource>> work = new TreeMap<>();
     phase
         .resourcesByHost()
-        .forEach(
-            (host, resources) -> {
-              for (Resource each : resources) {
-                if (each instanceof KafkaAccounts all) {
-                  work.put(host, List.of(all.adding(services::contains)));
-                }
-              }
-            });
+        .forEach((host, resources) -> {
+          for (Resource each : resources) {
+            if (each instanceof KafkaAccounts all) {
+              work.put(host, List.of(all.adding(services::contains)));
+            }
+          }
+        });
     return phase.withoutChanges().with(work);
   }
 
@@ -115,15 +114,14 @@ public final class ClusterAccounts {
     Map<String, String> subjects = new TreeMap<>();
     List<KafkaAcl> acls = new ArrayList<>();
     ServiceAccounts.with(settings.users(), inventory)
-        .forEach(
-            (name, user) -> {
-              if (user.login() == Login.PASSWORD) {
-                passwords.put(name, credentials.password(name, user));
-              } else {
-                subjects.put(user.principal(name), subjectDigest(name, user));
-              }
-              acls.addAll(acls(user.principal(name), user));
-            });
+        .forEach((name, user) -> {
+          if (user.login() == Login.PASSWORD) {
+            passwords.put(name, credentials.password(name, user));
+          } else {
+            subjects.put(user.principal(name), subjectDigest(name, user));
+          }
+          acls.addAll(acls(user.principal(name), user));
+        });
     acls.addAll(ofAnonymous(inventory));
     return new KafkaAccounts(
         Broker.UNIT,
@@ -166,11 +164,10 @@ public final class ClusterAccounts {
         .limit(1)
         .map(host -> host.settings(SecuritySettings.NAME, SecuritySettings.class).users())
         .flatMap(users -> ServiceAccounts.with(users, inventory).entrySet().stream())
-        .forEach(
-            user -> {
-              String principal = user.getValue().principal(user.getKey());
-              acls.put(principal, acls(principal, user.getValue()));
-            });
+        .forEach(user -> {
+          String principal = user.getValue().principal(user.getKey());
+          acls.put(principal, acls(principal, user.getValue()));
+        });
     AnonymousSettings.of(inventory)
         .ifPresent(rights -> acls.put(AnonymousSettings.USER, ofAnonymous(inventory)));
     return acls;
@@ -194,10 +191,8 @@ public final class ClusterAccounts {
       return acls;
     }
     user.topics()
-        .forEach(
-            (topic, operations) ->
-                operations.forEach(
-                    each -> acls.add(new KafkaAcl(name, each.name(), "TOPIC", topic))));
+        .forEach((topic, operations) ->
+            operations.forEach(each -> acls.add(new KafkaAcl(name, each.name(), "TOPIC", topic))));
     user.groups().forEach(group -> acls.add(new KafkaAcl(name, "READ", "GROUP", group)));
     for (String id : user.transactions()) {
       acls.add(new KafkaAcl(name, "WRITE", "TRANSACTIONAL_ID", id));

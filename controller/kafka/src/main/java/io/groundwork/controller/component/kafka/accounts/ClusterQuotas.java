@@ -64,12 +64,11 @@ public final class ClusterQuotas {
       quotas.addAll(settings.defaultQuota().quotas(null));
     }
     new TreeMap<>(settings.users())
-        .forEach(
-            (name, user) -> {
-              if (user.quota() != null) {
-                quotas.addAll(user.quota().quotas(user.principal(name)));
-              }
-            });
+        .forEach((name, user) -> {
+          if (user.quota() != null) {
+            quotas.addAll(user.quota().quotas(user.principal(name)));
+          }
+        });
     return quotas;
   }
 }

@@ -60,14 +60,13 @@ public final class LibrdkafkaConfig {
   public static void warnOfNewPasswords(
       Inventory inventory, Map<Resource, Drift> drifted, Findings findings) {
     List<String> users = new ArrayList<>();
-    drifted.forEach(
-        (resource, drift) -> {
-          if (resource instanceof KafkaAccounts accounts) {
-            accounts.passwords().keySet().stream()
-                .filter(user -> drift.has(KafkaQuery.Accounts.USER + user))
-                .forEach(users::add);
-          }
-        });
+    drifted.forEach((resource, drift) -> {
+      if (resource instanceof KafkaAccounts accounts) {
+        accounts.passwords().keySet().stream()
+            .filter(user -> drift.has(KafkaQuery.Accounts.USER + user))
+            .forEach(users::add);
+      }
+    });
     // The services that Groundwork installs are Java clients.
     users.removeAll(ServiceAccounts.with(Map.of(), inventory).keySet());
     if (!users.isEmpty() && needsNewVersion(inventory)) {
@@ -92,9 +91,8 @@ public final class LibrdkafkaConfig {
 
   static boolean offersPlain(Inventory inventory) {
     return inventory.with(SecuritySettings.NAME).stream()
-        .anyMatch(
-            host ->
-                KafkaListeners.settings(host).offeredMechanisms().contains(SaslMechanism.PLAIN));
+        .anyMatch(host ->
+            KafkaListeners.settings(host).offeredMechanisms().contains(SaslMechanism.PLAIN));
   }
 
   void add(String name, String value) {

@@ -68,18 +68,17 @@ public final class UnmatchedAcls {
   /** Returns the new rights on topics, except on those that their user or a service may create. */
   private static List<KafkaAcl> granted(Map<Resource, Drift> drifted, Set<String> services) {
     List<KafkaAcl> rights = new ArrayList<>();
-    drifted.forEach(
-        (resource, drift) -> {
-          if (resource instanceof KafkaAccounts accounts) {
-            accounts.rights().stream()
-                .filter(drift::has)
-                .map(KafkaAcl::parse)
-                .filter(right -> right.type().equals("TOPIC"))
-                .filter(right -> !accounts.rights().contains(creation(right).text()))
-                .filter(right -> !isCreatedBy(services, right, accounts))
-                .forEach(rights::add);
-          }
-        });
+    drifted.forEach((resource, drift) -> {
+      if (resource instanceof KafkaAccounts accounts) {
+        accounts.rights().stream()
+            .filter(drift::has)
+            .map(KafkaAcl::parse)
+            .filter(right -> right.type().equals("TOPIC"))
+            .filter(right -> !accounts.rights().contains(creation(right).text()))
+            .filter(right -> !isCreatedBy(services, right, accounts))
+            .forEach(rights::add);
+      }
+    });
     return rights;
   }
 

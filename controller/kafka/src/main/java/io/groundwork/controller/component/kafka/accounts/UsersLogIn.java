@@ -94,10 +94,8 @@ public record UsersLogIn(Brokers brokers, Broker broker, Map<String, String> pas
 
   private List<String> refused(ClusterAnswer.Accounts accounts) {
     return passwords.keySet().stream()
-        .filter(
-            user ->
-                !KafkaAccounts.GRANTED.equals(
-                    accounts.states().get(KafkaQuery.Accounts.USER + user)))
+        .filter(user ->
+            !KafkaAccounts.GRANTED.equals(accounts.states().get(KafkaQuery.Accounts.USER + user)))
         .toList();
   }
 

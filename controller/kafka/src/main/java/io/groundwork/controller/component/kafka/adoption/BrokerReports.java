@@ -77,10 +77,9 @@ public record BrokerReports(
     questions
         .require(from(cluster), query, "the list of brokers")
         .brokers()
-        .forEach(
-            (id, address) ->
-                registered.put(
-                    id, ServiceAddress.parse(address).map(ServiceAddress::host).orElse(address)));
+        .forEach((id, address) ->
+            registered.put(
+                id, ServiceAddress.parse(address).map(ServiceAddress::host).orElse(address)));
     return registered;
   }
 

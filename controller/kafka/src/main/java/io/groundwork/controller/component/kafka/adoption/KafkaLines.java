@@ -89,11 +89,9 @@ record KafkaLines(
             name -> DERIVED.contains(name) || (member.isKraft() && FormerKraft.isLeftOut(name)));
     lines
         .entrySet()
-        .removeIf(
-            line ->
-                (isDefault(line.getKey(), line.getValue())
-                        && !keptIfDefault.contains(line.getKey()))
-                    || isLeftOut(line.getKey(), line.getValue()));
+        .removeIf(line ->
+            (isDefault(line.getKey(), line.getValue()) && !keptIfDefault.contains(line.getKey()))
+                || isLeftOut(line.getKey(), line.getValue()));
     return lines;
   }
 
@@ -183,11 +181,10 @@ record KafkaLines(
     List<String> entries =
         new ArrayList<>(
             listeners.entries(isSet ? KeptListeners.ADVERTISED : KeptListeners.LISTENERS));
-    entries.removeIf(
-        entry ->
-            isSet
-                ? KeptListener.parse(entry).filter(each -> each.name().equals(name)).isPresent()
-                : isForControllers(listeners, entry));
+    entries.removeIf(entry ->
+        isSet
+            ? KeptListener.parse(entry).filter(each -> each.name().equals(name)).isPresent()
+            : isForControllers(listeners, entry));
     entries.add(name + "://" + stored);
     lines.put(KeptListeners.ADVERTISED, String.join(",", entries));
     settings.comments.putIfAbsent(

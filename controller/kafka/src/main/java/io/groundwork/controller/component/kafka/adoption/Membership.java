@@ -51,11 +51,10 @@ public record Membership(FormerCluster cluster, Questions questions, AdoptionFin
     SortedMap<Integer, String> voters = new TreeMap<>();
     questions
         .storedVoters(member)
-        .forEach(
-            (voter, endpoint) ->
-                voters.putIfAbsent(
-                    Integer.valueOf(voter.replaceFirst("/.*", "")),
-                    ServiceAddress.parse(endpoint).map(ServiceAddress::host).orElse(endpoint)));
+        .forEach((voter, endpoint) ->
+            voters.putIfAbsent(
+                Integer.valueOf(voter.replaceFirst("/.*", "")),
+                ServiceAddress.parse(endpoint).map(ServiceAddress::host).orElse(endpoint)));
     boolean mayBeStale = member.version().atLeast("3.9") && !member.process().isController();
     return voters.isEmpty() && !mayBeStale ? FormerCluster.voters(member) : voters;
   }
@@ -120,23 +119,22 @@ public record Membership(FormerCluster cluster, Questions questions, AdoptionFin
   }
 
   private void requireFound(String kind, List<FoundMember> found, Map<Integer, String> listed) {
-    listed.forEach(
-        (id, address) -> {
-          if (found.stream().anyMatch(member -> member.id() == id)) {
-            return;
-          }
-          FormerHost host =
-              cluster.hosts().stream().filter(h -> h.isAt(address)).findFirst().orElse(null);
-          if (host == null) {
-            findings.refuseHosts(
-                null,
-                "member missing",
-                kind + " " + id + " at " + address + " is not among the hosts",
-                "Add its machine to the command.");
-          } else {
-            refuseDown(host, kind + " " + id + " does not run");
-          }
-        });
+    listed.forEach((id, address) -> {
+      if (found.stream().anyMatch(member -> member.id() == id)) {
+        return;
+      }
+      FormerHost host =
+          cluster.hosts().stream().filter(h -> h.isAt(address)).findFirst().orElse(null);
+      if (host == null) {
+        findings.refuseHosts(
+            null,
+            "member missing",
+            kind + " " + id + " at " + address + " is not among the hosts",
+            "Add its machine to the command.");
+      } else {
+        refuseDown(host, kind + " " + id + " does not run");
+      }
+    });
   }
 
   /**

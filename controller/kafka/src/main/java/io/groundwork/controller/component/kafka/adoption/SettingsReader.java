@@ -115,12 +115,11 @@ public final class SettingsReader {
   }
 
   private ServiceSettings with(Map<String, String> properties) {
-    properties.forEach(
-        (name, value) -> {
-          boolean isFile = name.endsWith(".location") && !value.isEmpty() && !value.contains("${");
-          String plain = isFile ? places.file(value) : value;
-          settings.properties.put(name, files.value(member.host().name(), name, plain));
-        });
+    properties.forEach((name, value) -> {
+      boolean isFile = name.endsWith(".location") && !value.isEmpty() && !value.contains("${");
+      String plain = isFile ? places.file(value) : value;
+      settings.properties.put(name, files.value(member.host().name(), name, plain));
+    });
     return settings;
   }
 }

@@ -82,10 +82,8 @@ public record SharedEnsemble(
           .lines()
           .forEach(clients::add);
     }
-    clients.removeIf(
-        address ->
-            FormerHost.isLoopback(address)
-                || cluster.hosts().stream().anyMatch(h -> h.isAt(address)));
+    clients.removeIf(address ->
+        FormerHost.isLoopback(address) || cluster.hosts().stream().anyMatch(h -> h.isAt(address)));
     return List.copyOf(clients);
   }
 }

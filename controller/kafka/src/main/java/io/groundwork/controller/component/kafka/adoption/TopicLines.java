@@ -88,10 +88,9 @@ public final class TopicLines {
   private void addIfCreatedAlone(String property, String name) {
     boolean isAlone =
         cluster.brokers().stream()
-            .anyMatch(
-                broker ->
-                    "1".equals(broker.properties().get(property))
-                        && KafkaProperties.isRead(property, broker.version()));
+            .anyMatch(broker ->
+                "1".equals(broker.properties().get(property))
+                    && KafkaProperties.isRead(property, broker.version()));
     if (!isAlone || brokers == 1 || settings.values.containsKey(name)) {
       return;
     }
@@ -179,15 +178,14 @@ public final class TopicLines {
       topic.put("cleanup", cleanup.size() == 1 ? cleanup.get(0) : cleanup);
     }
     Map<String, String> properties = new TreeMap<>();
-    own.forEach(
-        (key, value) -> {
-          if (TopicValidation.accepts(key, value, cluster.brokers().get(0).version())) {
-            properties.put(key, value);
-          } else {
-            settings.comments.merge(
-                name, "also has " + key + "=" + value, (one, other) -> one + "; " + other);
-          }
-        });
+    own.forEach((key, value) -> {
+      if (TopicValidation.accepts(key, value, cluster.brokers().get(0).version())) {
+        properties.put(key, value);
+      } else {
+        settings.comments.merge(
+            name, "also has " + key + "=" + value, (one, other) -> one + "; " + other);
+      }
+    });
     if (!properties.isEmpty()) {
       topic.put("properties", properties);
     }

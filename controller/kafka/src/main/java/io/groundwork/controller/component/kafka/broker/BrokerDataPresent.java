@@ -206,11 +206,8 @@ record BrokerDataPresent(Brokers brokers, Broker broker, boolean serves) impleme
                 || (p.inSync().contains(broker.id()) && !change.dropped().isEmpty());
     return new Missing(
         counted.stream()
-            .filter(
-                p ->
-                    !there.holds(p)
-                        || left.contains(p.toString())
-                        || outdated.contains(p.toString()))
+            .filter(p ->
+                !there.holds(p) || left.contains(p.toString()) || outdated.contains(p.toString()))
             .filter(p -> needsAll || mayLead.test(p))
             .toList(),
         there.unmarked());

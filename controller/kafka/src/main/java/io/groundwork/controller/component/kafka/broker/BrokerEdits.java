@@ -231,11 +231,10 @@ public record BrokerEdits(PlanContext planContext, Brokers brokers, Findings fin
   private static boolean servesAtAny(Host member, List<ServiceAddress> addresses) {
     return addresses.stream()
         .map(ServiceAddress::port)
-        .anyMatch(
-            port ->
-                port == ZooKeeper.settings(member).clientPort()
-                    || (member.has(SecuritySettings.NAME)
-                        && port == KafkaListeners.settings(member).zookeeperPort()));
+        .anyMatch(port ->
+            port == ZooKeeper.settings(member).clientPort()
+                || (member.has(SecuritySettings.NAME)
+                    && port == KafkaListeners.settings(member).zookeeperPort()));
   }
 
   /**

@@ -60,10 +60,9 @@ record BrokerSessionExpired(KafkaMemberRecovery recovery) implements MetadataGat
               + " is still registered: it is running, or its session has not expired");
     }
     int counted =
-        partitionStatus.count(
-            partitionHealth ->
-                !PartitionStatus.hasNoOtherInSyncReplica(partitionHealth)
-                    && partitionHealth.remainingInSync() < partitionHealth.inSync());
+        partitionStatus.count(partitionHealth ->
+            !PartitionStatus.hasNoOtherInSyncReplica(partitionHealth)
+                && partitionHealth.remainingInSync() < partitionHealth.inSync());
     return counted == 0
         ? new Verdict.Pass(
             (registered.isEmpty() ? "not registered, and " : "") + "in no ISR with other brokers")

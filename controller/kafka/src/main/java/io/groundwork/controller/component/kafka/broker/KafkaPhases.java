@@ -201,12 +201,11 @@ public final class KafkaPhases {
   private Phase restart(String title, Brokers configured, Version protocol, boolean needsAllHosts) {
     Map<String, List<Resource>> resources = new LinkedHashMap<>();
     services(configured, protocol)
-        .forEach(
-            (host, service) -> {
-              List<Resource> files = new ArrayList<>(service.configure());
-              files.addAll(service.start());
-              resources.put(host, files);
-            });
+        .forEach((host, service) -> {
+          List<Resource> files = new ArrayList<>(service.configure());
+          files.addAll(service.start());
+          resources.put(host, files);
+        });
     return new Phase(NAME, title, resources)
         .withPolicy(new KafkaRollingRestart(brokers, needsAllHosts, planContext))
         .withGates(gates());

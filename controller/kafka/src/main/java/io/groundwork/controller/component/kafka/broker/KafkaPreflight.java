@@ -69,14 +69,11 @@ public final class KafkaPreflight {
       }
     }
     Brokers.of(planContext)
-        .ifPresent(
-            brokers -> {
-              KafkaVersionChange.check(brokers, findings);
-              new UpgradeToKafka3(brokers, findings).check();
-              brokers
-                  .reachable()
-                  .forEach(broker -> rendered(planContext, findings, brokers, broker));
-            });
+        .ifPresent(brokers -> {
+          KafkaVersionChange.check(brokers, findings);
+          new UpgradeToKafka3(brokers, findings).check();
+          brokers.reachable().forEach(broker -> rendered(planContext, findings, brokers, broker));
+        });
   }
 
   private static void rendered(
@@ -142,15 +139,14 @@ public final class KafkaPreflight {
   private static void examineVolume(Findings findings, Host host, Facts facts, String path) {
     DataVolumes.muchLarger(facts, path)
         .filter(larger -> Broker.settings(host).logDirs().equals(List.of("/var/lib/kafka")))
-        .ifPresent(
-            larger ->
-                new HostCheck(findings, host.name(), DiskChecklist.DATA_PLACE)
-                    .warning(
-                        "%s is on a small system volume, while %s has %s free"
-                            .formatted(path, larger.path(), Format.size(larger.free())),
-                        "messages can fill that volume, which stops the broker and harms the system",
-                        "Set kafka.log_dirs: [%s]. install moves existing replicas there."
-                            .formatted(DataVolumes.directory(larger.path(), Broker.NAME))));
+        .ifPresent(larger ->
+            new HostCheck(findings, host.name(), DiskChecklist.DATA_PLACE)
+                .warning(
+                    "%s is on a small system volume, while %s has %s free"
+                        .formatted(path, larger.path(), Format.size(larger.free())),
+                    "messages can fill that volume, which stops the broker and harms the system",
+                    "Set kafka.log_dirs: [%s]. install moves existing replicas there."
+                        .formatted(DataVolumes.directory(larger.path(), Broker.NAME))));
   }
 
   private static void examineId(HostCheck check, Host host, Facts facts, Map<Integer, String> ids) {

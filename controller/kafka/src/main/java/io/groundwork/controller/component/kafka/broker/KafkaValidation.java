@@ -138,14 +138,13 @@ public final class KafkaValidation {
     byRack.stream()
         .filter(h -> of(h).rackOrProperty() == null)
         .findFirst()
-        .ifPresent(
-            h ->
-                problems.error(
-                    "restart is rack, but " + h.name() + " has no rack",
-                    "set kafka: {rack: …} for all brokers, or remove restart",
-                    "hosts",
-                    h.name(),
-                    Broker.NAME));
+        .ifPresent(h ->
+            problems.error(
+                "restart is rack, but " + h.name() + " has no rack",
+                "set kafka: {rack: …} for all brokers, or remove restart",
+                "hosts",
+                h.name(),
+                Broker.NAME));
   }
 
   private static @Nullable Violation features(KafkaSettings settings) {

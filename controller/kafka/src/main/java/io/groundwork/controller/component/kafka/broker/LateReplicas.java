@@ -73,10 +73,9 @@ record LateReplicas(Brokers brokers, Broker broker, Set<String> known) implement
           PartitionAssignments.read(
               brokers, new BrokerSet(List.of(broker.id()), false), nodeQueries);
       return state.partitions().stream()
-          .filter(
-              each ->
-                  each.inSync().stream()
-                      .anyMatch(id -> id != broker.id() && state.registeredBrokers().contains(id)))
+          .filter(each ->
+              each.inSync().stream()
+                  .anyMatch(id -> id != broker.id() && state.registeredBrokers().contains(id)))
           .map(Object::toString)
           .collect(Collectors.toSet());
     } catch (UnreadableException e) {

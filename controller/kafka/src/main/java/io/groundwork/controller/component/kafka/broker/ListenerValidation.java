@@ -197,10 +197,8 @@ public final class ListenerValidation {
               .fromClients());
     }
     new TreeMap<>(settings.listeners())
-        .forEach(
-            (name, listener) ->
-                ports.add(
-                    RequiredPort.tcp("kafka.listeners." + name, listener.port()).fromClients()));
+        .forEach((name, listener) ->
+            ports.add(RequiredPort.tcp("kafka.listeners." + name, listener.port()).fromClients()));
     return ports;
   }
 

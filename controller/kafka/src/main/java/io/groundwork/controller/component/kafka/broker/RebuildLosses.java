@@ -150,11 +150,9 @@ record RebuildLosses(Brokers others, BrokerSet own, Host host, Facts facts) {
   private String olderReplicas(List<PartitionReplicas> lost, AssignedPartitions state) {
     List<PartitionReplicas> surviving =
         lost.stream()
-            .filter(
-                each ->
-                    each.replicas().stream()
-                        .anyMatch(
-                            id -> !own.contains(id) && state.registeredBrokers().contains(id)))
+            .filter(each ->
+                each.replicas().stream()
+                    .anyMatch(id -> !own.contains(id) && state.registeredBrokers().contains(id)))
             .toList();
     return surviving.isEmpty()
         ? "; no running broker has an older replica"

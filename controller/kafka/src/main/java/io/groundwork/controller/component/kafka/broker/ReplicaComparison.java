@@ -100,13 +100,12 @@ public record ReplicaComparison(Brokers brokers, BrokerSet own, BrokerData data)
     }
     read(data.host(), others.keySet(), nodeQueries)
         .orThrow(UnreadableException::new)
-        .forEach(
-            (name, end) -> {
-              if (others.getOrDefault(name, List.of()).stream()
-                  .anyMatch(other -> isAhead(other, end))) {
-                outdated.add(name);
-              }
-            });
+        .forEach((name, end) -> {
+          if (others.getOrDefault(name, List.of()).stream()
+              .anyMatch(other -> isAhead(other, end))) {
+            outdated.add(name);
+          }
+        });
     if (!outdated.isEmpty()) {
       // Another in-sync replica may have started meanwhile, and taken new messages.
       AssignedPartitions now = readAgain(state, nodeQueries);

@@ -25,12 +25,11 @@ record SoleReplicas(KafkaMemberRecovery recovery) {
               PartitionAssignments.read(recovery.others(), recovery.ownIds(), nodeQueries));
       return replicas.stream()
           .filter(part -> topics.containsKey(part.name()))
-          .map(
-              part ->
-                  new SoleCopy(
-                      part,
-                      "no other serving broker has " + part.name() + " in sync",
-                      topics.get(part.name())))
+          .map(part ->
+              new SoleCopy(
+                  part,
+                  "no other serving broker has " + part.name() + " in sync",
+                  topics.get(part.name())))
           .toList();
     } catch (UnreadableException e) {
       return replicas.stream()

@@ -72,11 +72,10 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
   List<Finding> unanswered(List<String> starting) {
     boolean mayOneAnswer =
         brokers.all().stream()
-            .anyMatch(
-                broker ->
-                    !broker.logDirectories().lacksData()
-                        || awaitsDisk(broker.name())
-                        || brokers.unreachable().contains(broker.id()));
+            .anyMatch(broker ->
+                !broker.logDirectories().lacksData()
+                    || awaitsDisk(broker.name())
+                    || brokers.unreachable().contains(broker.id()));
     Stream<Broker> all = starting.stream().map(brokers::brokerOn);
     return mayOneAnswer
         ? all.filter(broker -> !needsGate(broker))
@@ -91,19 +90,18 @@ record StoppedBrokers(Brokers brokers, PlanContext planContext) {
     data.lacking().keySet().forEach(each -> lose.addAll(List.of("--lose", host + ":" + each)));
     return data.lacking().keySet().stream()
         .findFirst()
-        .map(
-            directory ->
-                Finding.error(
-                    host,
-                    DiskChecklist.DATA_INCOMPLETE,
-                    "the log directories lack all or part of "
-                        + LogDirectoryChange.some(data.lackingNames()),
-                    "the broker would serve its partitions without these messages, and no broker with all its data can start first",
-                    Advice.when(
-                            Premise.DATA_ELSEWHERE,
-                            HostTask.RESTORE_DATA.on(host, directory),
-                            AdviceStep.again())
-                        .or(Premise.LOSS_ACCEPTED, new AdviceStep.RunCommand(lose))));
+        .map(directory ->
+            Finding.error(
+                host,
+                DiskChecklist.DATA_INCOMPLETE,
+                "the log directories lack all or part of "
+                    + LogDirectoryChange.some(data.lackingNames()),
+                "the broker would serve its partitions without these messages, and no broker with all its data can start first",
+                Advice.when(
+                        Premise.DATA_ELSEWHERE,
+                        HostTask.RESTORE_DATA.on(host, directory),
+                        AdviceStep.again())
+                    .or(Premise.LOSS_ACCEPTED, new AdviceStep.RunCommand(lose))));
   }
 
   /** Describes a broker without data that has run, while no other broker can answer. */

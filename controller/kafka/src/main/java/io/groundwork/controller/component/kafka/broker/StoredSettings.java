@@ -141,16 +141,14 @@ public final class StoredSettings {
     Map<String, Map<String, String>> rejected = new TreeMap<>();
     Map<String, List<String>> dropped = new TreeMap<>();
     topicSettings(reader)
-        .forEach(
-            (topic, settings) ->
-                settings.forEach(
-                    (name, value) -> {
-                      if (topicProblem(name, value) != null) {
-                        rejected.computeIfAbsent(name, key -> new TreeMap<>()).put(topic, value);
-                      } else if (OF_TOPICS.has(name, from) && !OF_TOPICS.has(name, to)) {
-                        dropped.computeIfAbsent(name, key -> new ArrayList<>()).add(topic);
-                      }
-                    }));
+        .forEach((topic, settings) ->
+            settings.forEach((name, value) -> {
+              if (topicProblem(name, value) != null) {
+                rejected.computeIfAbsent(name, key -> new TreeMap<>()).put(topic, value);
+              } else if (OF_TOPICS.has(name, from) && !OF_TOPICS.has(name, to)) {
+                dropped.computeIfAbsent(name, key -> new ArrayList<>()).add(topic);
+              }
+            }));
     rejected.forEach(this::refuseTopics);
     dropped.forEach((name, topics) -> warn(name, topics(topics, Format.shortList(topics))));
   }
@@ -167,9 +165,8 @@ public final class StoredSettings {
           .forEach((name, state) -> settings.put(name, new TreeMap<>(state.own())));
     }
     TopicSettings.of(planContext.inventory())
-        .forEach(
-            (name, listed) ->
-                settings.computeIfAbsent(name, key -> new TreeMap<>()).putAll(listed.properties()));
+        .forEach((name, listed) ->
+            settings.computeIfAbsent(name, key -> new TreeMap<>()).putAll(listed.properties()));
     return settings;
   }
 
@@ -211,16 +208,15 @@ public final class StoredSettings {
     Set<Answer.Setting> defaults = new HashSet<>();
     settings
         .byNode()
-        .forEach(
-            (id, values) -> {
-              for (Answer.Setting each : values) {
-                if (each.source() == Source.NODE) {
-                  checkBroker(each, "broker " + id, "brokers --entity-name " + id);
-                } else if (each.source() == Source.CLUSTER && defaults.add(each)) {
-                  checkBroker(each, "all brokers", "brokers --entity-default");
-                }
-              }
-            });
+        .forEach((id, values) -> {
+          for (Answer.Setting each : values) {
+            if (each.source() == Source.NODE) {
+              checkBroker(each, "broker " + id, "brokers --entity-name " + id);
+            } else if (each.source() == Source.CLUSTER && defaults.add(each)) {
+              checkBroker(each, "all brokers", "brokers --entity-default");
+            }
+          }
+        });
     // A broker that has failed with the new release may listen without answering. It needs install.
     settings
         .failures()

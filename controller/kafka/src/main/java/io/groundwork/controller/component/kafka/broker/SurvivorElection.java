@@ -149,15 +149,14 @@ public record SurvivorElection(Brokers brokers, BrokerSet lostBrokers, AssignedP
       ends.add(
           disks
               .getOrDefault(id, QueryResult.unanswered("the inventory lacks it", true))
-              .orThrow(
-                  why ->
-                      new UnreadableException(
-                          "broker "
-                              + id
-                              + " may have the newest replica of "
-                              + partition
-                              + ", but its disks cannot be read: "
-                              + why))
+              .orThrow(why ->
+                  new UnreadableException(
+                      "broker "
+                          + id
+                          + " may have the newest replica of "
+                          + partition
+                          + ", but its disks cannot be read: "
+                          + why))
               .getOrDefault(partition.toString(), ABSENT));
     }
     return ends;

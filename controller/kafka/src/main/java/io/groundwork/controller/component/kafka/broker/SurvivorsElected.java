@@ -67,10 +67,9 @@ record SurvivorsElected(KafkaMemberRecovery recovery, Facts facts, Set<String> t
     return state.partitions().stream()
         .filter(each -> topics.contains(each.topic()))
         .filter(replicas.complete(state, nodeQueries).negate())
-        .filter(
-            each ->
-                each.inSync().stream().allMatch(recovery.ownIds()::contains)
-                    || (replicas.mayLead(each, state) && !waitsForOthers(each, state)))
+        .filter(each ->
+            each.inSync().stream().allMatch(recovery.ownIds()::contains)
+                || (replicas.mayLead(each, state) && !waitsForOthers(each, state)))
         .toList();
   }
 

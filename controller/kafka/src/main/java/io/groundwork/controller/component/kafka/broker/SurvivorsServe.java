@@ -81,13 +81,9 @@ record SurvivorsServe(KafkaMemberRecovery recovery) implements MetadataGate {
     return broker.settings().logDirs().stream()
         .flatMap(path -> data.entry(path).stream())
         .filter(RecordedDirectory::isOnSeparateDisk)
-        .anyMatch(
-            entry ->
-                data.state(entry.path()).stream()
-                    .anyMatch(
-                        now ->
-                            !now.fileSystem()
-                                .mountPoint()
-                                .equals(entry.fileSystem().mountPoint())));
+        .anyMatch(entry ->
+            data.state(entry.path()).stream()
+                .anyMatch(
+                    now -> !now.fileSystem().mountPoint().equals(entry.fileSystem().mountPoint())));
   }
 }

@@ -43,11 +43,10 @@ public final class UnlistedBrokers {
     if (brokers.isServing(planContext) && !brokers.lacksQuorum(planContext)) {
       ask(brokers, nodeQueries)
           .optional()
-          .ifPresent(
-              state ->
-                  Findings.of(errors -> check(brokers, state, errors))
-                      .all()
-                      .forEach(error -> findings.add(error.withLevel(Level.WARNING))));
+          .ifPresent(state ->
+              Findings.of(errors -> check(brokers, state, errors))
+                  .all()
+                  .forEach(error -> findings.add(error.withLevel(Level.WARNING))));
     }
   }
 

@@ -71,15 +71,14 @@ public record UpgradeToKafka3(Brokers brokers, Findings findings) {
         .map(each -> each.getValue().strip())
         .filter(PrincipalBuilder::isPlugIn)
         .findFirst()
-        .ifPresent(
-            name ->
-                AcceptedLimitations.reportLimitation(
-                    findings,
-                    broker.host(),
-                    AdoptionChecklist.PRINCIPAL_BUILDER,
-                    "principal.builder.class is " + name,
-                    "Kafka 3 does not start unless this class implements KafkaPrincipalSerde",
-                    "Remove the property. If the jar in kafka.plugins is built for Kafka 3, keep it."));
+        .ifPresent(name ->
+            AcceptedLimitations.reportLimitation(
+                findings,
+                broker.host(),
+                AdoptionChecklist.PRINCIPAL_BUILDER,
+                "principal.builder.class is " + name,
+                "Kafka 3 does not start unless this class implements KafkaPrincipalSerde",
+                "Remove the property. If the jar in kafka.plugins is built for Kafka 3, keep it."));
   }
 
   private void checkVersion(Launch oldest, Broker broker) {

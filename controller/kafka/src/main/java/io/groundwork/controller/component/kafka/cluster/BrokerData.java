@@ -75,14 +75,13 @@ public record BrokerData(Host host, Facts facts) {
       }
     }
     HostData recorded = HostData.of(facts);
-    lacking.forEach(
-        (directory, names) -> {
-          names.removeAll(moved);
-          // Kafka creates the checkpoint at its first start with a directory.
-          if (!recorded.hasBeenFilled(directory)) {
-            names.remove(StoredReplicas.CHECKPOINT);
-          }
-        });
+    lacking.forEach((directory, names) -> {
+      names.removeAll(moved);
+      // Kafka creates the checkpoint at its first start with a directory.
+      if (!recorded.hasBeenFilled(directory)) {
+        names.remove(StoredReplicas.CHECKPOINT);
+      }
+    });
     lacking.values().removeIf(List::isEmpty);
     return lacking;
   }
@@ -110,14 +109,13 @@ public record BrokerData(Host host, Facts facts) {
   public List<Finding> olderThanCrash() {
     return lacking().entrySet().stream()
         .filter(each -> each.getValue().contains(CheckpointTimes.CHECKPOINT))
-        .map(
-            each ->
-                Finding.warning(
-                    host.name(),
-                    KafkaChecklist.DATA_OUTDATED,
-                    each.getKey() + " was last written long before its machine crashed",
-                    "if it is a backup, it lacks the later messages, and only those that another broker has come back",
-                    "If you have a newer copy, restore that before the broker starts."))
+        .map(each ->
+            Finding.warning(
+                host.name(),
+                KafkaChecklist.DATA_OUTDATED,
+                each.getKey() + " was last written long before its machine crashed",
+                "if it is a backup, it lacks the later messages, and only those that another broker has come back",
+                "If you have a newer copy, restore that before the broker starts."))
         .toList();
   }
 

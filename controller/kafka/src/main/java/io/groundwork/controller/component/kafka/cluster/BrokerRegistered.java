@@ -33,14 +33,13 @@ public record BrokerRegistered(Brokers brokers, Broker broker)
         .filter(broker::isRegisteredAt)
         .findFirst()
         .<Verdict>map(at -> new Verdict.Pass("id " + broker.id() + " at " + at))
-        .orElseGet(
-            () ->
-                new Verdict.NotYet(
-                    "broker "
-                        + broker.id()
-                        + " is registered at "
-                        + String.join(", ", endpoints)
-                        + ", not at "
-                        + broker.registration()));
+        .orElseGet(() ->
+            new Verdict.NotYet(
+                "broker "
+                    + broker.id()
+                    + " is registered at "
+                    + String.join(", ", endpoints)
+                    + ", not at "
+                    + broker.registration()));
   }
 }

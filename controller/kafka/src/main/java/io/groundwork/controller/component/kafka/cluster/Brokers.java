@@ -115,11 +115,10 @@ public record Brokers(
   /** Checks whether the cluster has controllers before or after this run. */
   public boolean involvesControllers() {
     return all.stream()
-        .anyMatch(
-            broker ->
-                broker.settings().stage().hasControllers()
-                    || (broker.process().stage() != null
-                        && broker.process().stage() != MetadataStage.ZOOKEEPER));
+        .anyMatch(broker ->
+            broker.settings().stage().hasControllers()
+                || (broker.process().stage() != null
+                    && broker.process().stage() != MetadataStage.ZOOKEEPER));
   }
 
   /** Returns the launches of the brokers that have been started. */
@@ -283,11 +282,10 @@ public record Brokers(
   public static String queryHost(List<Host> hosts) {
     return hosts.stream()
         .min(
-            Comparator.<Host, Boolean>comparing(
-                    h ->
-                        !h.has(ZooKeeper.NAME)
-                            && !h.has(Controllers.NAME)
-                            && !Controllers.isCombined(h))
+            Comparator.<Host, Boolean>comparing(h ->
+                    !h.has(ZooKeeper.NAME)
+                        && !h.has(Controllers.NAME)
+                        && !Controllers.isCombined(h))
                 .thenComparing(Host::name))
         .orElseThrow()
         .name();

@@ -186,10 +186,9 @@ public record Controllers(List<Controller> all, List<String> unreachable) {
   /** Checks whether the voters stand in the controllers' files, and not in the metadata. */
   public boolean isStatic() {
     return all.stream()
-            .anyMatch(
-                c ->
-                    !c.process().voters().isEmpty()
-                        || !QuorumLines.storedVoters(c.host(), c.process().facts()).isEmpty())
+            .anyMatch(c ->
+                !c.process().voters().isEmpty()
+                    || !QuorumLines.storedVoters(c.host(), c.process().facts()).isEmpty())
         && all.stream().noneMatch(c -> QuorumLines.isDynamic(c.host(), c.process().facts()));
   }
 

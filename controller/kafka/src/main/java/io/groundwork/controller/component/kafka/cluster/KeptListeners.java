@@ -137,14 +137,13 @@ public record KeptListeners(Map<String, String> properties) {
   /** Returns where the process listens, for a test of new connections. */
   public List<PortResults.Target> targets(Host host) {
     return bound().stream()
-        .map(
-            each ->
-                new PortResults.Target(
-                    each.on(host.address()).host(),
-                    each.port(),
-                    String.valueOf(protocol(each.name())).endsWith("SSL")
-                        ? PortResults.Protocol.TLS
-                        : PortResults.Protocol.FRAMES))
+        .map(each ->
+            new PortResults.Target(
+                each.on(host.address()).host(),
+                each.port(),
+                String.valueOf(protocol(each.name())).endsWith("SSL")
+                    ? PortResults.Protocol.TLS
+                    : PortResults.Protocol.FRAMES))
         .toList();
   }
 

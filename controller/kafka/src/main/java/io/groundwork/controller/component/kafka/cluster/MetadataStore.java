@@ -193,10 +193,9 @@ public sealed interface MetadataStore {
     @Override
     public boolean isNew(Brokers brokers, PlanContext planContext) {
       return brokers.all().stream()
-          .allMatch(
-              broker ->
-                  broker.process().launch() == null
-                      && !BrokerId.hasRun(broker.host(), broker.process().facts()));
+          .allMatch(broker ->
+              broker.process().launch() == null
+                  && !BrokerId.hasRun(broker.host(), broker.process().facts()));
     }
 
     @Override

@@ -33,19 +33,18 @@ public record NetworkListener(
   public static List<NetworkListener> of(Host host, Facts facts) {
     List<NetworkListener> all = new ArrayList<>();
     new TreeMap<>(Broker.settings(host).listeners())
-        .forEach(
-            (name, settings) -> {
-              String address = address(host, facts, settings.network());
-              String advertised = settings.advertised();
-              all.add(
-                  new NetworkListener(
-                      kafkaName(name, settings.login()),
-                      address,
-                      advertised == null ? address : advertised.replace("{host}", host.name()),
-                      settings.port(),
-                      Objects.requireNonNullElse(settings.advertisedPort(), settings.port()),
-                      settings.login()));
-            });
+        .forEach((name, settings) -> {
+          String address = address(host, facts, settings.network());
+          String advertised = settings.advertised();
+          all.add(
+              new NetworkListener(
+                  kafkaName(name, settings.login()),
+                  address,
+                  advertised == null ? address : advertised.replace("{host}", host.name()),
+                  settings.port(),
+                  Objects.requireNonNullElse(settings.advertisedPort(), settings.port()),
+                  settings.login()));
+        });
     return all;
   }
 

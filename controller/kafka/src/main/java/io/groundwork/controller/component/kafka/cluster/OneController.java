@@ -52,9 +52,8 @@ public record OneController(Brokers brokers) implements MetadataGate {
         .filter(b -> b.id() == id)
         .findFirst()
         .<Verdict>map(b -> new Verdict.Pass("broker " + id + ", " + b.name()))
-        .orElseGet(
-            () ->
-                new Verdict.NotYet(
-                    "the controller is broker " + id + ", which is not in the inventory"));
+        .orElseGet(() ->
+            new Verdict.NotYet(
+                "the controller is broker " + id + ", which is not in the inventory"));
   }
 }

@@ -38,10 +38,9 @@ public final class TieredStorage {
   /** Checks whether the inventory has it, but a broker was last started without it. */
   public static boolean isBeingSwitchedOn(Brokers brokers) {
     return brokers.reachable().stream()
-        .anyMatch(
-            broker ->
-                isOn(broker.settings().properties())
-                    && broker.process().isListening()
-                    && !isOn(broker.process().properties().values()));
+        .anyMatch(broker ->
+            isOn(broker.settings().properties())
+                && broker.process().isListening()
+                && !isOn(broker.process().properties().values()));
   }
 }

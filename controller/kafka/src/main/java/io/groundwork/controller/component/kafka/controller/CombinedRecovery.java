@@ -87,10 +87,9 @@ public record CombinedRecovery(MemberRecovery broker, Host host, @Nullable Contr
       String why = "its vote belongs to its metadata, and only Kafka's own tools give it a new one";
       boolean losesVote = new FixedVoters(host).lostVote(facts).isPresent();
       parts.stream()
-          .filter(
-              part ->
-                  part.content() == Content.METADATA
-                      || (losesVote && part.content() == Content.IDENTITY))
+          .filter(part ->
+              part.content() == Content.METADATA
+                  || (losesVote && part.content() == Content.IDENTITY))
           .forEach(part -> sole.add(new SoleCopy(part, why, null)));
     }
     return sole;

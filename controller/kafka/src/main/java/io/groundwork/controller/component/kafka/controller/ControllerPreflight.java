@@ -59,14 +59,12 @@ public final class ControllerPreflight {
       }
     }
     Controllers.of(planContext)
-        .ifPresent(
-            controllers -> {
-              examineFirstInstallation(planContext, controllers, findings);
-              controllers
-                  .separate()
-                  .forEach(
-                      each -> ControllerTakeover.reportChangedValues(planContext, each, findings));
-            });
+        .ifPresent(controllers -> {
+          examineFirstInstallation(planContext, controllers, findings);
+          controllers
+              .separate()
+              .forEach(each -> ControllerTakeover.reportChangedValues(planContext, each, findings));
+        });
   }
 
   /**

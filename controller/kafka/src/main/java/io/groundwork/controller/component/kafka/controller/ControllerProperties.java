@@ -85,17 +85,15 @@ public final class ControllerProperties {
         Stream.of("delegation.token.secret.key", "delegation.token.master.key")
             .anyMatch(key -> !brokers.getOrDefault(key, "").isBlank());
     Map<String, String> lines = new TreeMap<>();
-    brokers.forEach(
-        (name, value) -> {
-          if ((hasTokens && name.startsWith("delegation.token."))
-              || (isTiered && name.equals(TieredStorage.ENABLED))
-              || (isTiered && RETENTION.contains(name))
-              || (name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value))
-              || (TUNING.contains(name)
-                  && !KafkaProperties.isDefault(name, value, kafka.version()))) {
-            lines.put(name, value);
-          }
-        });
+    brokers.forEach((name, value) -> {
+      if ((hasTokens && name.startsWith("delegation.token."))
+          || (isTiered && name.equals(TieredStorage.ENABLED))
+          || (isTiered && RETENTION.contains(name))
+          || (name.equals(PrincipalBuilder.SETTING) && PrincipalBuilder.isPlugIn(value))
+          || (TUNING.contains(name) && !KafkaProperties.isDefault(name, value, kafka.version()))) {
+        lines.put(name, value);
+      }
+    });
     return lines;
   }
 

@@ -139,16 +139,14 @@ record ControllerRollingRestart(Controllers controllers, PlanContext planContext
     return Stream.concat(starting.stream(), restarting.stream())
         .map(controllers::controllerOn)
         .filter(each -> !awaitsDisk(each))
-        .flatMap(
-            each ->
-                new FixedVoters(each.host())
-                        .emptyStart(each.process().facts())
-                        .or(
-                            () ->
-                                starting.contains(each.name())
-                                    ? new ControllerDataMove(each).beforeStart(nodeQueries)
-                                    : new ControllerDataMove(each).whileRunning())
-                        .stream())
+        .flatMap(each ->
+            new FixedVoters(each.host())
+                    .emptyStart(each.process().facts())
+                    .or(() ->
+                        starting.contains(each.name())
+                            ? new ControllerDataMove(each).beforeStart(nodeQueries)
+                            : new ControllerDataMove(each).whileRunning())
+                    .stream())
         .toList();
   }
 

@@ -73,10 +73,9 @@ public record ControllersCanStop(Controllers controllers, Set<String> stopping, 
     return !targets.isEmpty()
         && nodeQueries
             .ask(controller.name(), new PortResults.Query(targets, FROZEN_MILLIS))
-            .matches(
-                ports ->
-                    ports.all().stream()
-                        .noneMatch(each -> each.outcome() == PortResults.Outcome.ANSWERED));
+            .matches(ports ->
+                ports.all().stream()
+                    .noneMatch(each -> each.outcome() == PortResults.Outcome.ANSWERED));
   }
 
   private Verdict evaluate(Answer.Quorum quorum, List<Controller> serving, Set<Integer> silent) {

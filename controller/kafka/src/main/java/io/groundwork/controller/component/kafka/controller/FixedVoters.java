@@ -83,10 +83,9 @@ record FixedVoters(Host host) {
 
   private boolean hasMetadata(Facts facts) {
     return directories().stream()
-        .anyMatch(
-            each ->
-                MetaProperties.of(facts, each) != null
-                    && (!isInLogDirectories()
-                        || facts.exists(each + "/" + RunningProcess.METADATA_LOG)));
+        .anyMatch(each ->
+            MetaProperties.of(facts, each) != null
+                && (!isInLogDirectories()
+                    || facts.exists(each + "/" + RunningProcess.METADATA_LOG)));
   }
 }

@@ -105,12 +105,11 @@ public record FormerKraft(FormerProcess process, Version version) {
     Map<String, String> lines =
         new TreeMap<>(new KeptListeners(process.properties()).forInventory(hostName, address));
     lines.keySet().removeIf(name -> isLeftOut(name) || name.equals(RunningProcess.METADATA_DIR));
-    ControllerProperties.SHARED.forEach(
-        (name, standard) -> {
-          if (!standard.equals(brokers.getOrDefault(name, standard))) {
-            lines.putIfAbsent(name, standard);
-          }
-        });
+    ControllerProperties.SHARED.forEach((name, standard) -> {
+      if (!standard.equals(brokers.getOrDefault(name, standard))) {
+        lines.putIfAbsent(name, standard);
+      }
+    });
     if (PrincipalBuilder.isPlugIn(brokers.getOrDefault(PrincipalBuilder.SETTING, ""))) {
       lines.putIfAbsent(PrincipalBuilder.SETTING, PrincipalBuilder.DEFAULT);
     }

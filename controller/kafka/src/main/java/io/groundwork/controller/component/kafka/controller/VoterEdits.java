@@ -60,14 +60,12 @@ public record VoterEdits(PlanContext planContext, Controllers controllers, Findi
     boolean isKept =
         voters.size() == controllers.all().size()
             && controllers.all().stream()
-                .allMatch(
-                    each ->
-                        voters.stream()
-                                .anyMatch(
-                                    voter ->
-                                        voter.startsWith(each.id() + "@")
-                                            && voter.endsWith(":" + each.port()))
-                            && (each.process().launch() == null || !isMoved(each, started(each))));
+                .allMatch(each ->
+                    voters.stream()
+                            .anyMatch(voter ->
+                                voter.startsWith(each.id() + "@")
+                                    && voter.endsWith(":" + each.port()))
+                        && (each.process().launch() == null || !isMoved(each, started(each))));
     if (!isKept) {
       refuse(
           KafkaChecklist.KAFKA_CONTROLLER_MEMBERS,

@@ -47,13 +47,12 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
   private static Optional<Acceptance> parse(String text) {
     return Optional.of(ENTRY.matcher(text))
         .filter(Matcher::matches)
-        .map(
-            entry ->
-                new Acceptance(
-                    Acceptance.BROKERS,
-                    entry.group(1),
-                    entry.group(2),
-                    entry.group(3) == null ? 1 : Integer.parseInt(entry.group(3))));
+        .map(entry ->
+            new Acceptance(
+                Acceptance.BROKERS,
+                entry.group(1),
+                entry.group(2),
+                entry.group(3) == null ? 1 : Integer.parseInt(entry.group(3))));
   }
 
   private static Optional<PropertyEffect> effect(KafkaSettings settings, Acceptance entry) {
@@ -82,11 +81,10 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
   private List<Acceptance> entries() {
     return brokers.all().stream()
         .map(Broker::settings)
-        .flatMap(
-            settings ->
-                settings.accept().stream()
-                    .flatMap(text -> parse(text).stream())
-                    .filter(entry -> isCurrent(settings, entry)))
+        .flatMap(settings ->
+            settings.accept().stream()
+                .flatMap(text -> parse(text).stream())
+                .filter(entry -> isCurrent(settings, entry)))
         .distinct()
         .toList();
   }

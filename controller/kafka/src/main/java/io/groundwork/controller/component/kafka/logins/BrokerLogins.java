@@ -175,14 +175,13 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
     Map<String, String> names = new TreeMap<>();
     KafkaListeners.settings(broker.host())
         .users()
-        .forEach(
-            (name, user) -> {
-              if (user.login().isOutside()) {
-                names.put(
-                    user.login().word() + "." + name,
-                    outsideName(planContext.inventory(), broker.host(), name, user));
-              }
-            });
+        .forEach((name, user) -> {
+          if (user.login().isOutside()) {
+            names.put(
+                user.login().word() + "." + name,
+                outsideName(planContext.inventory(), broker.host(), name, user));
+          }
+        });
     return "# Written by Groundwork: LOGIN.USER=what the company calls this user.\n"
         + PropertiesFormat.lines(names).stream()
             .map(line -> line + "\n")

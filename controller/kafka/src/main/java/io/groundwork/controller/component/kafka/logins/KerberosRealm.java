@@ -77,21 +77,21 @@ public record KerberosRealm(KerberosSettings settings, Path keytab) {
   /** Returns a krb5.conf that needs nothing from DNS but the addresses of the KDCs. */
   public String configuration() {
     return """
-        # Written by Groundwork.
-        [libdefaults]
-          default_realm = %1$s
-          dns_lookup_kdc = false
-          dns_lookup_realm = false
-          dns_canonicalize_hostname = false
-          rdns = false
-          udp_preference_limit = 1
-          kdc_timeout = 3s
-          max_retries = 1
+    # Written by Groundwork.
+    [libdefaults]
+      default_realm = %1$s
+      dns_lookup_kdc = false
+      dns_lookup_realm = false
+      dns_canonicalize_hostname = false
+      rdns = false
+      udp_preference_limit = 1
+      kdc_timeout = 3s
+      max_retries = 1
 
-        [realms]
-          %1$s = {
-        %2$s  }
-        """
+    [realms]
+      %1$s = {
+    %2$s  }
+    """
         .formatted(
             settings.realm(),
             settings.kdcs().stream()

@@ -138,10 +138,9 @@ public final class LoginValidation {
         name.startsWith(BrokerLogins.PREFIX)
             || outside.stream()
                 .map(listener -> ListenerLines.prefix(listener.name()))
-                .anyMatch(
-                    prefix ->
-                        name.startsWith(prefix)
-                            && OURS.matcher(name.substring(prefix.length())).matches());
+                .anyMatch(prefix ->
+                    name.startsWith(prefix)
+                        && OURS.matcher(name.substring(prefix.length())).matches());
     return isOurs
         ? new Violation(
             "'" + name + "' cannot be set as a property", "components.security defines the login")

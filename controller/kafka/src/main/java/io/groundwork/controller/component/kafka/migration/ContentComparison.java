@@ -167,20 +167,17 @@ final class ContentComparison {
 
   private static void compare(
       Map<String, String> before, Map<String, String> after, Differences differences) {
-    before.forEach(
-        (what, former) -> {
-          String now = after.get(what);
-          if (what.equals(Contents.OFFSET_RETENTION)) {
-            return;
-          }
-          if (now == null) {
-            differences.add(what + " is missing");
-          } else if (!(what.startsWith(Contents.TOPIC)
-              ? now.startsWith(former)
-              : now.equals(former))) {
-            differences.add(what + " was " + shortened(former) + ", is " + shortened(now));
-          }
-        });
+    before.forEach((what, former) -> {
+      String now = after.get(what);
+      if (what.equals(Contents.OFFSET_RETENTION)) {
+        return;
+      }
+      if (now == null) {
+        differences.add(what + " is missing");
+      } else if (!(what.startsWith(Contents.TOPIC) ? now.startsWith(former) : now.equals(former))) {
+        differences.add(what + " was " + shortened(former) + ", is " + shortened(now));
+      }
+    });
   }
 
   private static String shortened(String value) {

@@ -65,11 +65,10 @@ public final class ZooKeeperMigration {
   /** Returns the migration of a Kafka 3 cluster that has controllers in its inventory. */
   public static Optional<ZooKeeperMigration> of(PlanContext planContext) {
     return Controllers.of(planContext)
-        .flatMap(
-            controllers ->
-                Brokers.of(planContext)
-                    .filter(brokers -> !brokers.all().get(0).settings().isKafka4())
-                    .map(brokers -> new ZooKeeperMigration(planContext, brokers, controllers)));
+        .flatMap(controllers ->
+            Brokers.of(planContext)
+                .filter(brokers -> !brokers.all().get(0).settings().isKafka4())
+                .map(brokers -> new ZooKeeperMigration(planContext, brokers, controllers)));
   }
 
   /** Checks whether members must go through steps to reach the inventory's stage. */

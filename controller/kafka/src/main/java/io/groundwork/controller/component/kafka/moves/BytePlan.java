@@ -37,11 +37,10 @@ record BytePlan(List<PlannedMove> steps, int partitions, List<Volume> after) {
       for (BrokerDisks.LogDisk each : broker.online()) {
         each.directory().replicas().stream()
             .filter(StoredReplica::isArriving)
-            .forEach(
-                replica ->
-                    arriving
-                        .computeIfAbsent(replica.partition(), name -> new TreeMap<>())
-                        .put(broker.id(), each.directory().path()));
+            .forEach(replica ->
+                arriving
+                    .computeIfAbsent(replica.partition(), name -> new TreeMap<>())
+                    .put(broker.id(), each.directory().path()));
       }
     }
     return layout.partitions().stream()
@@ -80,11 +79,8 @@ record BytePlan(List<PlannedMove> steps, int partitions, List<Volume> after) {
     return after.stream()
         .filter(other -> other.broker() == volume.broker())
         .filter(other -> other.measured().disk().mountPoint().equals(mountPoint))
-        .mapToLong(
-            other ->
-                other.bytes()
-                    - other.measured().directory().bytes()
-                    - other.measured().deletedBytes())
+        .mapToLong(other ->
+            other.bytes() - other.measured().directory().bytes() - other.measured().deletedBytes())
         .sum();
   }
 

@@ -177,13 +177,12 @@ record DroppedDirectories(
         to =
             space
                 .emptiest(broker.id(), bytes, stays.and(volume -> volume.canTake(from, bytes)))
-                .orElseThrow(
-                    () ->
-                        noRoom(
-                            broker,
-                            largestFirst.stream()
-                                .mapToLong(PartitionLayout::largestReplicaBytes)
-                                .sum()));
+                .orElseThrow(() ->
+                    noRoom(
+                        broker,
+                        largestFirst.stream()
+                            .mapToLong(PartitionLayout::largestReplicaBytes)
+                            .sum()));
         to.take(from, bytes);
       }
       moves.add(PlannedMove.within(each, Map.of(broker.id(), to.path())));

@@ -181,18 +181,17 @@ record ReassignmentPlan(List<PartitionPlacement> before, List<PartitionPlacement
     lines.add(cost(steps, before.size(), bytesPerSecond));
     TreeMap<Integer, String> ids = new TreeMap<>(hosts);
     before.forEach(p -> p.replicas().forEach(id -> ids.putIfAbsent(id, "not in the inventory")));
-    ids.forEach(
-        (id, host) ->
-            lines.add(
-                "broker %d (%s): replicas %d -> %d, preferred leaders %d -> %d, receives %s"
-                    .formatted(
-                        id,
-                        host,
-                        replicas(before, id),
-                        replicas(after, id),
-                        leaders(before, id),
-                        leaders(after, id),
-                        Format.bytes(receives.getOrDefault(id, 0L)))));
+    ids.forEach((id, host) ->
+        lines.add(
+            "broker %d (%s): replicas %d -> %d, preferred leaders %d -> %d, receives %s"
+                .formatted(
+                    id,
+                    host,
+                    replicas(before, id),
+                    replicas(after, id),
+                    leaders(before, id),
+                    leaders(after, id),
+                    Format.bytes(receives.getOrDefault(id, 0L)))));
     return lines;
   }
 

@@ -48,13 +48,12 @@ public final class ReplicaReplacement {
         topic.stream()
             .filter(each -> each.toString().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    run.refuse(
-                        host,
-                        "not replaced",
-                        "the cluster has no partition " + name,
-                        "Give the topic and the number, such as orders-2."));
+            .orElseThrow(() ->
+                run.refuse(
+                    host,
+                    "not replaced",
+                    "the cluster has no partition " + name,
+                    "Give the topic and the number, such as orders-2."));
     boolean lacksOne =
         topic.stream()
             .allMatch(

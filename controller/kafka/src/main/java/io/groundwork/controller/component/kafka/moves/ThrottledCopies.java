@@ -178,12 +178,11 @@ public final class ThrottledCopies implements KafkaStep {
     long lastBytes = UNTHROTTLED_SECONDS * bytesPerSecond / Math.max(1, copies.size());
     Set<String> nearlyComplete =
         layout.partitions().stream()
-            .filter(
-                each ->
-                    IntStream.range(0, each.replicas().size())
-                        .filter(at -> receivers.contains(each.replicas().get(at)))
-                        .mapToLong(each.bytes()::get)
-                        .allMatch(own -> own > 0 && each.largestReplicaBytes() - own <= lastBytes))
+            .filter(each ->
+                IntStream.range(0, each.replicas().size())
+                    .filter(at -> receivers.contains(each.replicas().get(at)))
+                    .mapToLong(each.bytes()::get)
+                    .allMatch(own -> own > 0 && each.largestReplicaBytes() - own <= lastBytes))
             .map(PartitionLayout::toString)
             .collect(Collectors.toSet());
     copies.removeIf(each -> nearlyComplete.contains(each.toString()));

@@ -18,14 +18,13 @@ public record ClosedPorts(Brokers brokers) {
     return connections.stream()
         .filter(
             each -> !each.servers().isEmpty() && each.servers().stream().allMatch(this::isClosed))
-        .map(
-            each ->
-                Finding.error(
-                    null,
-                    TopicChecklist.PORT_CLOSED,
-                    each.describe(),
-                    "the brokers run, but do not listen there",
-                    each.owner().release()))
+        .map(each ->
+            Finding.error(
+                null,
+                TopicChecklist.PORT_CLOSED,
+                each.describe(),
+                "the brokers run, but do not listen there",
+                each.owner().release()))
         .toList();
   }
 
@@ -36,15 +35,13 @@ public record ClosedPorts(Brokers brokers) {
         brokers.reachable().stream().filter(each -> ClosingPorts.leadsTo(server, each)).toList();
     return !addressed.isEmpty()
         && addressed.stream()
-            .allMatch(
-                broker ->
-                    broker.process().isListening()
-                        && KeptListeners.of(broker.host()).isEmpty()
-                        && broker.networks().stream()
-                            .noneMatch(each -> each.advertisedPort() == port)
-                        && broker.process().listeners().values().stream()
-                            .noneMatch(each -> each.port() == port)
-                        && broker.process().facts().listeners().stream()
-                            .noneMatch(each -> each.port() == port));
+            .allMatch(broker ->
+                broker.process().isListening()
+                    && KeptListeners.of(broker.host()).isEmpty()
+                    && broker.networks().stream().noneMatch(each -> each.advertisedPort() == port)
+                    && broker.process().listeners().values().stream()
+                        .noneMatch(each -> each.port() == port)
+                    && broker.process().facts().listeners().stream()
+                        .noneMatch(each -> each.port() == port));
   }
 }

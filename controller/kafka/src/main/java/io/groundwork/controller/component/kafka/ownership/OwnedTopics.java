@@ -24,12 +24,11 @@ record OwnedTopics(Map<String, TopicSettings> listed) {
   /** No entry of accept lifts these refusals: the messages are not the operator's. */
   List<Finding> findings(KafkaOwnership owned) {
     List<Finding> found = new ArrayList<>();
-    listed.forEach(
-        (name, entry) ->
-            owned
-                .topic(name)
-                .filter(topic -> harms(entry, topic.storage()))
-                .ifPresent(topic -> found.add(refusal(topic))));
+    listed.forEach((name, entry) ->
+        owned
+            .topic(name)
+            .filter(topic -> harms(entry, topic.storage()))
+            .ifPresent(topic -> found.add(refusal(topic))));
     return found;
   }
 

@@ -168,10 +168,9 @@ public record AwayBrokers(PlanContext planContext, Brokers brokers) {
     Answer.AssignedPartitions state =
         PartitionAssignments.read(brokers, new BrokerSet(ids, false), nodeQueries);
     return state.partitions().stream()
-        .filter(
-            each ->
-                Collections.disjoint(each.inSync(), state.registeredBrokers())
-                    && Collections.disjoint(each.inSync(), ids))
+        .filter(each ->
+            Collections.disjoint(each.inSync(), state.registeredBrokers())
+                && Collections.disjoint(each.inSync(), ids))
         .map(Answer.PartitionReplicas::topic)
         .collect(Collectors.toCollection(TreeSet::new));
   }

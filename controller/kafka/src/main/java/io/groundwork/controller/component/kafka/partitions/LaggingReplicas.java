@@ -113,12 +113,11 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
     Map<List<Integer>, StallCause> causes = new LinkedHashMap<>();
     for (Lag lag : lags) {
       cause(lag, logs.computeIfAbsent(lag.follower().name(), this::log))
-          .ifPresent(
-              cause ->
-                  causes.merge(
-                      List.of(lag.follower().id(), lag.leader().id()),
-                      cause,
-                      BinaryOperator.minBy(Comparator.comparing(StallCause::effect))));
+          .ifPresent(cause ->
+              causes.merge(
+                  List.of(lag.follower().id(), lag.leader().id()),
+                  cause,
+                  BinaryOperator.minBy(Comparator.comparing(StallCause::effect))));
     }
     return List.copyOf(causes.values());
   }
@@ -168,9 +167,8 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
             .filter(
                 entry -> entry.message().contains(name) || entry.message().contains(NOT_FETCHED))
             // After an error of its own log, a follower gives the partition up and says no more.
-            .filter(
-                entry ->
-                    entry.ageSeconds() <= RECENT_SECONDS || entry.message().contains(NOT_APPENDED))
+            .filter(entry ->
+                entry.ageSeconds() <= RECENT_SECONDS || entry.message().contains(NOT_APPENDED))
             .toList();
     if (errors.isEmpty()) {
       return Optional.empty();
@@ -196,15 +194,14 @@ public record LaggingReplicas(Brokers brokers, NodeQueries nodeQueries) {
             QUERY_MILLIS,
             DamagedFiles.Occasion.ALWAYS);
     return FileDamage.find(follower.name(), query, nodeQueries)
-        .map(
-            damage ->
-                StallCause.of(
-                    Effect.BLOCKS,
-                    follower.name(),
-                    DiskChecklist.DAMAGED_FILE.id(),
-                    "has given up " + name + ", because " + damage.seen(),
-                    Advice.of(replacement(follower, name), AdviceStep.again()),
-                    entry.message()));
+        .map(damage ->
+            StallCause.of(
+                Effect.BLOCKS,
+                follower.name(),
+                DiskChecklist.DAMAGED_FILE.id(),
+                "has given up " + name + ", because " + damage.seen(),
+                Advice.of(replacement(follower, name), AdviceStep.again()),
+                entry.message()));
   }
 
   private static StallCause fetchFailed(Lag lag, Entry last) {

@@ -99,16 +99,15 @@ public record LogCleaners(NodeQueries nodeQueries) {
     String more = byPartition.size() > SHOWN ? " (one of " + byPartition.size() + ")" : "";
     return byPartition.entrySet().stream()
         .limit(SHOWN)
-        .map(
-            each ->
-                warning(
-                    broker,
-                    "the log cleaner gave up %s%s %s ago"
-                        .formatted(each.getKey(), more, Format.age(each.getValue().ageSeconds())),
-                    "this copy is no longer compacted, because of " + each.getValue().exception(),
-                    LaggingReplicas.isCorruption(each.getValue().exception())
-                        ? LaggingReplicas.replacement(broker, each.getKey())
-                        : restart(broker)));
+        .map(each ->
+            warning(
+                broker,
+                "the log cleaner gave up %s%s %s ago"
+                    .formatted(each.getKey(), more, Format.age(each.getValue().ageSeconds())),
+                "this copy is no longer compacted, because of " + each.getValue().exception(),
+                LaggingReplicas.isCorruption(each.getValue().exception())
+                    ? LaggingReplicas.replacement(broker, each.getKey())
+                    : restart(broker)));
   }
 
   /** Kafka forgets the failure with the replica, and writes this file once for each new one. */

@@ -27,11 +27,10 @@ public record LostPartitionsLed(Brokers brokers, List<Integer> ids) implements K
     }
     List<Integer> ids =
         brokers.reachable().stream()
-            .filter(
-                broker ->
-                    broker.logDirectories().lacksData()
-                        || (!broker.process().isListening()
-                            && BrokerData.of(broker).state() != BrokerData.State.INTACT))
+            .filter(broker ->
+                broker.logDirectories().lacksData()
+                    || (!broker.process().isListening()
+                        && BrokerData.of(broker).state() != BrokerData.State.INTACT))
             .map(Broker::id)
             .toList();
     return ids.isEmpty() ? List.of() : List.of(new LostPartitionsLed(brokers, ids));

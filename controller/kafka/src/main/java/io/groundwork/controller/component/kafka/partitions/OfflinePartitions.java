@@ -40,10 +40,9 @@ public record OfflinePartitions(
         offline -> {
           List<PartitionMove> unmoved =
               offline.stream()
-                  .map(
-                      each ->
-                          new PartitionMove(
-                              each.topic(), each.number(), each.replicas(), each.replicas()))
+                  .map(each ->
+                      new PartitionMove(
+                          each.topic(), each.number(), each.replicas(), each.replicas()))
                   .toList();
           QueryResult<Answer.Text> answer =
               nodeChanges.change(

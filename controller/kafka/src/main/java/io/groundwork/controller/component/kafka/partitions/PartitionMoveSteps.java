@@ -76,10 +76,9 @@ public final class PartitionMoveSteps {
     return id == null
         ? Optional.empty()
         : Brokers.of(rest)
-            .map(
-                left ->
-                    new PartitionMoveSteps(
-                        rest, left, Broker.of(gone, id, Facts.NONE, KafkaListeners.PLAIN)));
+            .map(left ->
+                new PartitionMoveSteps(
+                    rest, left, Broker.of(gone, id, Facts.NONE, KafkaListeners.PLAIN)));
   }
 
   public static final String UNIT = Broker.UNIT;

@@ -64,9 +64,8 @@ record ReplicationThrottles(Brokers brokers, NodeQueries nodeQueries) {
         if (topic != null
             && lists(topic.own().getOrDefault(prefix + "replicas", ""), lag, broker)) {
           settings.getOrDefault(broker.id(), List.of()).stream()
-              .filter(
-                  each ->
-                      each.name().equals(prefix + "rate") && each.source() != Setting.Source.START)
+              .filter(each ->
+                  each.name().equals(prefix + "rate") && each.source() != Setting.Source.START)
               .min(Comparator.comparing(Setting::source))
               .ifPresent(rate -> causes.putIfAbsent(side + broker.id(), cause(lag, broker, rate)));
         }

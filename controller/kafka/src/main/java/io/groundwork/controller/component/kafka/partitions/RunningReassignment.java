@@ -20,14 +20,13 @@ public final class RunningReassignment {
   /** Returns the warning before a rolling restart; empty if no partition moves. */
   public static Optional<Finding> warning(Brokers brokers, NodeQueries nodeQueries) {
     return describe(brokers, nodeQueries)
-        .map(
-            seen ->
-                Finding.warning(
-                    null,
-                    TopicChecklist.KAFKA_REASSIGNMENT,
-                    seen,
-                    "no broker restarts before the new replicas are in sync",
-                    "Wait for it. Or raise the throttle (kafka-reassign-partitions.sh --execute --additional --throttle), or cancel the moves (--cancel)."));
+        .map(seen ->
+            Finding.warning(
+                null,
+                TopicChecklist.KAFKA_REASSIGNMENT,
+                seen,
+                "no broker restarts before the new replicas are in sync",
+                "Wait for it. Or raise the throttle (kafka-reassign-partitions.sh --execute --additional --throttle), or cancel the moves (--cancel)."));
   }
 
   /** Returns the same as an addition to the reason of a closed gate; else an empty text. */

@@ -60,13 +60,12 @@ public record UncleanElections(PlanContext planContext, Brokers brokers) {
     Map<String, Boolean> values = new HashMap<>();
     zookeeper
         .read(brokers.queryHost(), paths, 1, nodeQueries)
-        .forEach(
-            (path, data) -> {
-              Matcher value = IN_ZNODE.matcher(data);
-              if (value.find()) {
-                values.put(path, Boolean.valueOf(value.group(1)));
-              }
-            });
+        .forEach((path, data) -> {
+          Matcher value = IN_ZNODE.matcher(data);
+          if (value.find()) {
+            values.put(path, Boolean.valueOf(value.group(1)));
+          }
+        });
     // Any broker may become the controller.
     boolean isDefault =
         values.entrySet().stream()

@@ -76,10 +76,9 @@ public record UncleanRestarts(
   /** A limit that excludes a broker accepts the loss of what only it has. */
   private List<String> away() {
     return elections.brokers().all().stream()
-        .filter(
-            each ->
-                !each.process().isListening()
-                    && starting.stream().noneMatch(other -> other.id() == each.id()))
+        .filter(each ->
+            !each.process().isListening()
+                && starting.stream().noneMatch(other -> other.id() == each.id()))
         .map(Broker::name)
         .filter(run.changeableHosts()::contains)
         .toList();

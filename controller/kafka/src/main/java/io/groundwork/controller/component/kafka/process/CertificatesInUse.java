@@ -63,21 +63,20 @@ public final class CertificatesInUse {
             lowerCase(own),
             identity.keyPath(),
             identity.acceptedPath(planContext)));
-    given.ifPresent(
-        folder ->
-            certificates.add(
-                new KafkaCertificate(
-                    Broker.UNIT,
-                    host.address(),
-                    settings.scramPort(),
-                    folder.fingerprint(host),
-                    "",
-                    servers,
-                    false,
-                    broker.id(),
-                    lowerCase(forClients),
-                    GivenCertificates.PATH,
-                    identity.acceptedPath(planContext))));
+    given.ifPresent(folder ->
+        certificates.add(
+            new KafkaCertificate(
+                Broker.UNIT,
+                host.address(),
+                settings.scramPort(),
+                folder.fingerprint(host),
+                "",
+                servers,
+                false,
+                broker.id(),
+                lowerCase(forClients),
+                GivenCertificates.PATH,
+                identity.acceptedPath(planContext))));
     boolean wereGiven = given.isEmpty() && GivenCertificates.wereGiven(planContext.facts(host));
     if (wereGiven) {
       // After a renewal the cluster has stored the path of the given one, which outlasts restarts.

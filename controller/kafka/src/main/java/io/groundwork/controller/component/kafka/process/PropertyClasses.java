@@ -91,15 +91,14 @@ public final class PropertyClasses {
   public static Map<String, String> of(Map<String, String> properties) {
     Map<String, String> classes = new TreeMap<>();
     new TreeMap<>(properties)
-        .forEach(
-            (name, value) -> {
-              for (String item : items(value)) {
-                // Only the broker can resolve the reference of a config provider.
-                if (!item.isEmpty() && !item.contains("${") && isLoaded(name, item, properties)) {
-                  classes.putIfAbsent(item, name);
-                }
-              }
-            });
+        .forEach((name, value) -> {
+          for (String item : items(value)) {
+            // Only the broker can resolve the reference of a config provider.
+            if (!item.isEmpty() && !item.contains("${") && isLoaded(name, item, properties)) {
+              classes.putIfAbsent(item, name);
+            }
+          }
+        });
     return classes;
   }
 

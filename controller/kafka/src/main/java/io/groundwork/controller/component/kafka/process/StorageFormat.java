@@ -86,11 +86,10 @@ public record StorageFormat(String clusterId, String firstControllers) {
     }
     // While nothing is formatted, the ids and addresses in the inventory may still change.
     return recorded
-        .filter(
-            format ->
-                format.addresses().equals(addresses(controllers))
-                    || !isFirstInstallation(planContext)
-                    || (beginsMigration && MigrationState.of(planContext).hasControllerData()))
+        .filter(format ->
+            format.addresses().equals(addresses(controllers))
+                || !isFirstInstallation(planContext)
+                || (beginsMigration && MigrationState.of(planContext).hasControllerData()))
         .orElseGet(() -> create(planContext, controllers, ids));
   }
 

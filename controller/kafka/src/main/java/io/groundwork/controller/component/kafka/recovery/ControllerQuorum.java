@@ -46,15 +46,14 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
   @Override
   public List<CopyHolder> members() {
     return controllers.all().stream()
-        .map(
-            each ->
-                new CopyHolder(
-                    each.host(),
-                    each.component(),
-                    each.id(),
-                    each.isCombined()
-                        ? directoryOfBroker(each.host())
-                        : MetadataDirectory.withDataDir(each.settings())))
+        .map(each ->
+            new CopyHolder(
+                each.host(),
+                each.component(),
+                each.id(),
+                each.isCombined()
+                    ? directoryOfBroker(each.host())
+                    : MetadataDirectory.withDataDir(each.settings())))
         .toList();
   }
 
@@ -65,9 +64,8 @@ record ControllerQuorum(PlanContext hosts, Controllers controllers) implements M
         .filter(each -> !hosts.isUnreachable(each.host()) && !each.settings().combined())
         // What a broker of ZooKeeper has is left from an earlier migration.
         .filter(each -> each.process().stage() != MetadataStage.ZOOKEEPER)
-        .map(
-            each ->
-                new CopyHolder(each.host(), Broker.NAME, each.id(), directoryOfBroker(each.host())))
+        .map(each ->
+            new CopyHolder(each.host(), Broker.NAME, each.id(), directoryOfBroker(each.host())))
         .filter(each -> !facts(each.host()).isUnreadable(each.logDirectory()))
         .toList();
   }

@@ -29,10 +29,9 @@ record EnsembleQuorum(PlanContext hosts, List<CopyHolder> members) implements Me
   static Optional<MetadataQuorum> of(PlanContext hosts) {
     List<CopyHolder> members =
         ZooKeeper.members(hosts).stream()
-            .map(
-                each ->
-                    new CopyHolder(
-                        each.host(), ZooKeeper.NAME, each.id(), ZooKeeper.directories(each.host())))
+            .map(each ->
+                new CopyHolder(
+                    each.host(), ZooKeeper.NAME, each.id(), ZooKeeper.directories(each.host())))
             .toList();
     return members.isEmpty() ? Optional.empty() : Optional.of(new EnsembleQuorum(hosts, members));
   }

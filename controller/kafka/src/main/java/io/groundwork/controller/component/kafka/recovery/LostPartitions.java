@@ -42,10 +42,9 @@ public record LostPartitions(
     AssignedPartitions state =
         PartitionAssignments.read(brokers, brokers.unreachable(), nodeQueries);
     List<PartitionReplicas> lost = new ArrayList<>(state.partitions());
-    lost.removeIf(
-        each ->
-            each.inSync().isEmpty()
-                || !each.inSync().stream().allMatch(brokers.unreachable()::contains));
+    lost.removeIf(each ->
+        each.inSync().isEmpty()
+            || !each.inSync().stream().allMatch(brokers.unreachable()::contains));
     for (int id : brokers.unreachable().ids()) {
       Host host = brokers.withId(id).host();
       if (!hosts.isUnreachable(host) && lost.stream().anyMatch(p -> p.inSync().contains(id))) {
@@ -109,13 +108,11 @@ public record LostPartitions(
   public Set<String> topicsWithoutReplica() {
     return topics(
         all.stream()
-            .filter(
-                each ->
-                    each.replicas().stream()
-                        .allMatch(
-                            id ->
-                                brokers.unreachable().contains(id)
-                                    && hosts.isUnreachable(brokers.withId(id).host())))
+            .filter(each ->
+                each.replicas().stream()
+                    .allMatch(id ->
+                        brokers.unreachable().contains(id)
+                            && hosts.isUnreachable(brokers.withId(id).host())))
             .toList());
   }
 
@@ -124,9 +121,8 @@ public record LostPartitions(
     for (Broker broker : stopped()) {
       var behind =
           all.stream()
-              .filter(
-                  each ->
-                      each.replicas().contains(broker.id()) && !each.inSync().contains(broker.id()))
+              .filter(each ->
+                  each.replicas().contains(broker.id()) && !each.inSync().contains(broker.id()))
               .toList();
       if (!election().newerOn(broker, behind, nodeQueries).isEmpty()) {
         return Optional.of(broker.name());

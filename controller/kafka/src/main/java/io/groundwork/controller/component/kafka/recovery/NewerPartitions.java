@@ -75,16 +75,15 @@ public record NewerPartitions(
     for (Broker broker : brokers) {
       Set<String> formerTopics = formerTopics(survey, chosen, broker);
       read(broker, nodeQueries)
-          .forEach(
-              (name, replica) -> {
-                KnownPartition partition = known.partitions().get(name);
-                if (partition != null && isSame(partition, replica)) {
-                  committed.merge(name, committed(replica), Math::max);
-                  found.compare(broker, name, replica, partition, known.nextProducerId());
-                } else if (!formerTopics.contains(replica.log().topicId())) {
-                  found.doubt(name, broker.name() + " has " + name + ", which the copy lacks");
-                }
-              });
+          .forEach((name, replica) -> {
+            KnownPartition partition = known.partitions().get(name);
+            if (partition != null && isSame(partition, replica)) {
+              committed.merge(name, committed(replica), Math::max);
+              found.compare(broker, name, replica, partition, known.nextProducerId());
+            } else if (!formerTopics.contains(replica.log().topicId())) {
+              found.doubt(name, broker.name() + " has " + name + ", which the copy lacks");
+            }
+          });
     }
     found.withoutInSync.addAll(known.partitions().keySet());
     found.withoutInSync.removeIf(
@@ -101,28 +100,27 @@ public record NewerPartitions(
       KafkaState known,
       Map<String, Long> committed) {
     Set<String> lacking = BrokerData.of(broker).lackingNames();
-    replicas.forEach(
-        (name, replica) -> {
-          KnownPartition partition = known.partitions().get(name);
-          if (partition == null
-              || !isSame(partition, replica)
-              || !partition.inSync().contains(broker.id())) {
-            return;
-          }
-          boolean isShort = replica.log().end().offset() < committed.getOrDefault(name, 0L);
-          if (lacking.contains(name) || (isShort && lacking.contains(CheckpointTimes.CHECKPOINT))) {
-            return; // The replica is outdated, not the copy.
-          }
-          withoutInSync.remove(name);
-          if (isShort) {
-            doubt(
-                name,
-                "the copy counts %s as in sync for %s, but it lacks committed messages"
-                    .formatted(broker.name(), name));
-          } else {
-            inSyncOn.computeIfAbsent(name, key -> new TreeSet<>()).add(broker.id());
-          }
-        });
+    replicas.forEach((name, replica) -> {
+      KnownPartition partition = known.partitions().get(name);
+      if (partition == null
+          || !isSame(partition, replica)
+          || !partition.inSync().contains(broker.id())) {
+        return;
+      }
+      boolean isShort = replica.log().end().offset() < committed.getOrDefault(name, 0L);
+      if (lacking.contains(name) || (isShort && lacking.contains(CheckpointTimes.CHECKPOINT))) {
+        return; // The replica is outdated, not the copy.
+      }
+      withoutInSync.remove(name);
+      if (isShort) {
+        doubt(
+            name,
+            "the copy counts %s as in sync for %s, but it lacks committed messages"
+                .formatted(broker.name(), name));
+      } else {
+        inSyncOn.computeIfAbsent(name, key -> new TreeSet<>()).add(broker.id());
+      }
+    });
   }
 
   /** Leaves out dead disks, from which Kafka serves nothing either. */

@@ -125,12 +125,11 @@ public final class MetadataClient {
     Map<String, String> stores = new TreeMap<>();
     identity
         .kafkaProperties(identity.authorityPath())
-        .forEach(
-            (name, value) -> {
-              if (STORES.stream().filter(name::startsWith).noneMatch(this::isGiven)) {
-                stores.put(prefix + COMMON + name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (STORES.stream().filter(name::startsWith).noneMatch(this::isGiven)) {
+            stores.put(prefix + COMMON + name, value);
+          }
+        });
     return stores;
   }
 }

@@ -95,17 +95,16 @@ public final class RemoteLogHealth {
   private static List<Finding> failedCopies(Broker broker, NodeQueries queries) {
     return newest(broker, List.of(COPY_ERROR), queries).stream()
         .filter(entry -> entry.ageSeconds() < RECENT_SECONDS)
-        .map(
-            entry ->
-                Finding.warning(
-                    broker.name(),
-                    TopicChecklist.REMOTE_COPY,
-                    "the broker failed to copy a segment to the remote tier "
-                        + Format.age(entry.ageSeconds())
-                        + " ago"
-                        + quote(entry),
-                    "they stay on its disks beyond the local retention, which fills them",
-                    "Check the object store, and the plug-in's properties: " + TieredStorage.GUIDE))
+        .map(entry ->
+            Finding.warning(
+                broker.name(),
+                TopicChecklist.REMOTE_COPY,
+                "the broker failed to copy a segment to the remote tier "
+                    + Format.age(entry.ageSeconds())
+                    + " ago"
+                    + quote(entry),
+                "they stay on its disks beyond the local retention, which fills them",
+                "Check the object store, and the plug-in's properties: " + TieredStorage.GUIDE))
         .toList();
   }
 

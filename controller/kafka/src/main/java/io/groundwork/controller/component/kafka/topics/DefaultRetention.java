@@ -107,15 +107,14 @@ record DefaultRetention(
   /** Returns the topics that keep less with the default, although they get their own settings. */
   List<String> shortened(Map<String, TopicState> states) {
     List<String> names = new ArrayList<>();
-    states.forEach(
-        (name, state) -> {
-          WantedTopic wanted = listed.get(name);
-          Map<String, String> own = wanted == null ? Map.of() : wanted.settings();
-          RetentionPolicy former = policy(state, lower.change().former(), own);
-          if (policy(state, lower.change().wanted(), own).keepsLessThanBoth(former, former)) {
-            names.add(name);
-          }
-        });
+    states.forEach((name, state) -> {
+      WantedTopic wanted = listed.get(name);
+      Map<String, String> own = wanted == null ? Map.of() : wanted.settings();
+      RetentionPolicy former = policy(state, lower.change().former(), own);
+      if (policy(state, lower.change().wanted(), own).keepsLessThanBoth(former, former)) {
+        names.add(name);
+      }
+    });
     return names;
   }
 

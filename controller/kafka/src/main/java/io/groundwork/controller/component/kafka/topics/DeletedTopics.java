@@ -87,10 +87,9 @@ record DeletedTopics(String clusterId, Set<Topic> topics) {
     }
     Set<Topic> deleted = new HashSet<>(topics);
     boolean followsRequests = brokers.canDeleteTopics();
-    deleted.removeIf(
-        each ->
-            znodes.containsKey(znode(each))
-                && !(followsRequests && znodes.containsKey(deletionRequest(each))));
+    deleted.removeIf(each ->
+        znodes.containsKey(znode(each))
+            && !(followsRequests && znodes.containsKey(deletionRequest(each))));
     return new DeletedTopics(
         JsonField.first("id", znodes.getOrDefault("/cluster/id", ""))
             .orElseThrow(() -> new UnreadableException("ZooKeeper has no Kafka cluster")),

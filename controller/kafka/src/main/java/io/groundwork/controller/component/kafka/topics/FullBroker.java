@@ -31,11 +31,10 @@ public record FullBroker(Broker broker, List<String> directories) {
         broker,
         broker.settings().logDirs().stream()
             .filter(broker.process().directories()::contains)
-            .filter(
-                path ->
-                    PathFileSystem.findMount(broker.process().facts(), path)
-                        .filter(mount -> mount.free() >= 0 && mount.free() < least)
-                        .isPresent())
+            .filter(path ->
+                PathFileSystem.findMount(broker.process().facts(), path)
+                    .filter(mount -> mount.free() >= 0 && mount.free() < least)
+                    .isPresent())
             .toList());
   }
 

@@ -72,11 +72,9 @@ record FullDiskAdvice(FullDisks disks) {
     Advice advice = removal(topic);
     for (Duration age : SUGGESTED) {
       if (!disks
-          .expiredBytes(
-              broker ->
-                  Map.of(
-                      topic,
-                      new RetentionPolicy(age.toMillis(), RetentionPolicy.UNLIMITED, "delete")))
+          .expiredBytes(broker ->
+              Map.of(
+                  topic, new RetentionPolicy(age.toMillis(), RetentionPolicy.UNLIMITED, "delete")))
           .isEmpty()) {
         String retention = TopicWords.retention(age.toMillis());
         advice =

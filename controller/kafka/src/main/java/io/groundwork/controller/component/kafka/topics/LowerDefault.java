@@ -34,12 +34,10 @@ record LowerDefault(
   static LowerDefault ofEdit(RetentionLines started, RetentionLines wanted) {
     List<RiskyValue> missing =
         wanted.lowerThan(started).stream()
-            .filter(
-                setting -> {
-                  RetentionLine line = wanted.inForce(setting);
-                  return !wanted.has(setting)
-                      || line.value().equals(started.values().get(line.name()));
-                })
+            .filter(setting -> {
+              RetentionLine line = wanted.inForce(setting);
+              return !wanted.has(setting) || line.value().equals(started.values().get(line.name()));
+            })
             .toList();
     return new LowerDefault(DefaultSource.EDIT, started, wanted, missing);
   }
@@ -49,11 +47,10 @@ record LowerDefault(
       RetentionLines started, RetentionLines restored, RetentionLines accepted) {
     List<RiskyValue> unnamed =
         restored.lowerThan(started).stream()
-            .filter(
-                setting ->
-                    !accepted.has(setting)
-                        || restored.lowerThan(accepted).contains(setting)
-                        || accepted.lowerThan(restored).contains(setting))
+            .filter(setting ->
+                !accepted.has(setting)
+                    || restored.lowerThan(accepted).contains(setting)
+                    || accepted.lowerThan(restored).contains(setting))
             .toList();
     return new LowerDefault(DefaultSource.HAND_BACK, started, restored, unnamed);
   }

@@ -90,12 +90,11 @@ public record RetentionLines(Map<String, String> values) {
   RetentionLines with(RiskyValue setting, RetentionLines other) {
     Map<String, String> mixed = new TreeMap<>(other.values);
     mixed.keySet().retainAll(names(setting));
-    values.forEach(
-        (name, value) -> {
-          if (!names(setting).contains(name)) {
-            mixed.put(name, value);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (!names(setting).contains(name)) {
+        mixed.put(name, value);
+      }
+    });
     return new RetentionLines(mixed);
   }
 

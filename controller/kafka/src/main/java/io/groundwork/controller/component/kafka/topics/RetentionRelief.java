@@ -137,13 +137,12 @@ public record RetentionRelief(FullDisks disks) {
   private static Map<String, RetentionPolicy> policies(
       Optional<RetentionPolicy> lowerDefault, Map<String, TopicState> topics) {
     Map<String, RetentionPolicy> policies = new TreeMap<>();
-    topics.forEach(
-        (name, state) ->
-            policies.put(
-                name,
-                lowerDefault
-                    .map(lower -> DefaultRetention.policy(state, lower, Map.of()))
-                    .orElseGet(() -> RetentionPolicy.of(state, Map.of()))));
+    topics.forEach((name, state) ->
+        policies.put(
+            name,
+            lowerDefault
+                .map(lower -> DefaultRetention.policy(state, lower, Map.of()))
+                .orElseGet(() -> RetentionPolicy.of(state, Map.of()))));
     return policies;
   }
 
@@ -185,12 +184,11 @@ public record RetentionRelief(FullDisks disks) {
       // The review of the install refuses a default that shortens an owned topic.
       Map<String, TopicState> unowned = new TreeMap<>(states);
       unowned.keySet().removeIf(name -> owned.topic(name).isPresent());
-      restarts.free(
-          broker -> {
-            Map<String, RetentionPolicy> policies = policies(Optional.empty(), states);
-            policies.putAll(policies(broker, unowned));
-            return policies;
-          });
+      restarts.free(broker -> {
+        Map<String, RetentionPolicy> policies = policies(Optional.empty(), states);
+        policies.putAll(policies(broker, unowned));
+        return policies;
+      });
     } catch (IOException e) {
       throw unfinished(String.valueOf(e.getMessage()));
     } catch (UnreadableException e) {

@@ -36,10 +36,8 @@ record RootShare(RunControl run) {
         .map(Answer.Disks::disks)
         .optional()
         .filter(disks -> !disks.isEmpty() && disks.stream().allMatch(each -> each.free() == 0))
-        .flatMap(
-            disks ->
-                PathFileSystem.findMount(
-                    broker.broker().process().facts(), disks.get(0).directory()))
+        .flatMap(disks ->
+            PathFileSystem.findMount(broker.broker().process().facts(), disks.get(0).directory()))
         .filter(mount -> mount.type().startsWith("ext"))
         .map(mount -> finding(broker.host(), mount));
   }

@@ -194,12 +194,11 @@ record ServedPartitions(
 
     private List<String> waiting(String name, TopicState topic) {
       return IntStream.range(0, topic.partitions().size())
-          .filter(
-              number -> {
-                List<Integer> serving = serving(topic.partitions().get(number));
-                return serving.contains(broker.id())
-                    && serving.size() <= needs.getOrDefault(name + "-" + number, 0);
-              })
+          .filter(number -> {
+            List<Integer> serving = serving(topic.partitions().get(number));
+            return serving.contains(broker.id())
+                && serving.size() <= needs.getOrDefault(name + "-" + number, 0);
+          })
           .mapToObj(number -> name + "-" + number)
           .toList();
     }

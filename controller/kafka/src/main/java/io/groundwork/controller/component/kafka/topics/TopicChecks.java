@@ -49,20 +49,19 @@ public final class TopicChecks {
   public TopicChecks(PlanContext planContext, Brokers brokers, Map<Resource, Drift> drifted) {
     this.planContext = planContext;
     this.brokers = brokers;
-    drifted.forEach(
-        (resource, drift) -> {
-          if (resource instanceof KafkaTopics topics) {
-            boolean isRead =
-                drift.differences().stream()
-                    .noneMatch(each -> each.kind() == Difference.Kind.UNANSWERED);
-            for (WantedTopic topic : topics.topicsWith(drift)) {
-              changing.put(topic.name(), topic);
-              if (isRead && topics.part() != KafkaTopics.Part.ALL) {
-                changedFirst.add(topic.name());
-              }
-            }
+    drifted.forEach((resource, drift) -> {
+      if (resource instanceof KafkaTopics topics) {
+        boolean isRead =
+            drift.differences().stream()
+                .noneMatch(each -> each.kind() == Difference.Kind.UNANSWERED);
+        for (WantedTopic topic : topics.topicsWith(drift)) {
+          changing.put(topic.name(), topic);
+          if (isRead && topics.part() != KafkaTopics.Part.ALL) {
+            changedFirst.add(topic.name());
           }
-        });
+        }
+      }
+    });
   }
 
   /** Adds the findings. */

@@ -201,10 +201,9 @@ public record ServerChain(
    */
   public boolean isTrustedBy(Path file, String pem) throws UnusableFileException {
     return Certificates.decode(file, pem.getBytes(StandardCharsets.UTF_8)).stream()
-        .anyMatch(
-            known ->
-                path.stream()
-                    .anyMatch(each -> each.equals(known) || Certificates.isIssuer(known, each)));
+        .anyMatch(known ->
+            path.stream()
+                .anyMatch(each -> each.equals(known) || Certificates.isIssuer(known, each)));
   }
 
   /** Returns when the server's own certificate expires. */

@@ -105,10 +105,9 @@ class BrokersWithControllersTest {
         .contains(new KafkaQuery.Registry(ALL, 8000))
         .noneMatch(NodeQuery.ZkTree.class::isInstance)
         .filteredOn(KafkaQuery.Partitions.class::isInstance)
-        .allSatisfy(
-            query ->
-                assertThat(((KafkaQuery.Partitions) query).source())
-                    .isEqualTo(MetadataSource.ofBrokers(ALL)));
+        .allSatisfy(query ->
+            assertThat(((KafkaQuery.Partitions) query).source())
+                .isEqualTo(MetadataSource.ofBrokers(ALL)));
   }
 
   @Test

@@ -31,11 +31,10 @@ class RackRestartTest {
     }
     znodes.put("/kafka/controller", "{\"brokerid\":1}");
     Map.of("node1", 0, "node2", 2, "node3", 1)
-        .forEach(
-            (host, id) ->
-                cluster
-                    .facts(host)
-                    .file("/var/lib/kafka/meta.properties", "version=0\nbroker.id=" + id + "\n"));
+        .forEach((host, id) ->
+            cluster
+                .facts(host)
+                .file("/var/lib/kafka/meta.properties", "version=0\nbroker.id=" + id + "\n"));
   }
 
   private void topic(String replicas, String inSync, int minimum) {

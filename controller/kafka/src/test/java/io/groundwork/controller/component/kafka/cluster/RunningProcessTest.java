@@ -29,11 +29,10 @@ class RunningProcessTest {
     PlanContextBuilder cluster = Kafka4Install.complete();
     cluster
         .hosts()
-        .forEach(
-            host ->
-                cluster
-                    .facts(host)
-                    .file(STARTED + "#" + Controllers.VOTERS, Controllers.VOTERS + "=" + VOTERS));
+        .forEach(host ->
+            cluster
+                .facts(host)
+                .file(STARTED + "#" + Controllers.VOTERS, Controllers.VOTERS + "=" + VOTERS));
     return cluster;
   }
 
@@ -79,11 +78,10 @@ class RunningProcessTest {
             List.of(
                 cluster.file(Broker.PROPERTIES, Broker.NAME, "node2").content(),
                 cluster.file(Controllers.PROPERTIES, Controllers.NAME, "node2").content()))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains(Controllers.VOTERS + "=" + VOTERS)
-                    .doesNotContain(Controllers.BOOTSTRAP));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains(Controllers.VOTERS + "=" + VOTERS)
+                .doesNotContain(Controllers.BOOTSTRAP));
     assertThat(cluster.resources(Controllers.NAME, "node2"))
         .noneMatch(KafkaVoter.class::isInstance);
     assertThat(cluster.checkEdits(Controllers.NAME, (host, query) -> new Answer.Text("")))

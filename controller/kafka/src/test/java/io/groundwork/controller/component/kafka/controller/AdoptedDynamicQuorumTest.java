@@ -105,10 +105,9 @@ class AdoptedDynamicQuorumTest {
   private static FakeQueries fiveVoters(int running) {
     List<QuorumMember> voters =
         IntStream.range(0, 5)
-            .mapToObj(
-                n ->
-                    new QuorumMember(
-                        3000 + n, "disk", "vote" + n + ".example:9093", n < running ? 0 : 60_000))
+            .mapToObj(n ->
+                new QuorumMember(
+                    3000 + n, "disk", "vote" + n + ".example:9093", n < running ? 0 : 60_000))
             .toList();
     return (host, query) -> new Answer.Quorum(3000, voters, List.of());
   }

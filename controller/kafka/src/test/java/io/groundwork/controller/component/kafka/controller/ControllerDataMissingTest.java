@@ -86,12 +86,11 @@ class ControllerDataMissingTest {
     assertThat(starting("node1", "node2", "node3"))
         .singleElement()
         .satisfies(e -> assertThat(e.id()).isEqualTo("data-gone"))
-        .satisfies(
-            e ->
-                assertThat(e.seen())
-                    .isEqualTo(
-                        "no data on 2 of 3 controllers (node2, node3), and no controller is"
-                            + " active"))
+        .satisfies(e ->
+            assertThat(e.seen())
+                .isEqualTo(
+                    "no data on 2 of 3 controllers (node2, node3), and no controller is"
+                        + " active"))
         .satisfies(e -> assertThat(e.action()).contains("run groundwork recover"));
     assertThat(quorum.queries()).as("nothing runs that could answer").isEmpty();
   }

@@ -107,12 +107,12 @@ class StaticVotersTest {
             FormerProcessBuilder.kafka(
                     "3.5.2",
                     """
- process.roles=controller
- node.id=3000
- controller.listener.names=CONTROLLER
- listeners=CONTROLLER://0.0.0.0:9093
- log.dirs=/var/lib/kafka-controller
- """
+                    process.roles=controller
+                    node.id=3000
+                    controller.listener.names=CONTROLLER
+                    listeners=CONTROLLER://0.0.0.0:9093
+                    log.dirs=/var/lib/kafka-controller
+                    """
                         + AdoptedKraft.voters(3000))
                 .build());
     assertThat(FindingText.problems(cluster.preflight(CONTROLLER))).isEmpty();

@@ -69,7 +69,8 @@ class BrokerLoginsTest {
         .noneMatch(line -> line.startsWith("principal.builder.class"));
     assertThat(cluster.resource(Unit.class, "kafka", "node1").content())
         .contains(
-            "-Djava.security.krb5.conf=/etc/kafka/logins/krb5.conf", ":/opt/groundwork-login/71edf3bb5585.jar");
+            "-Djava.security.krb5.conf=/etc/kafka/logins/krb5.conf",
+            ":/opt/groundwork-login/71edf3bb5585.jar");
     assertThat(file(cluster, "/etc/kafka/logins/users.properties").lines().skip(1))
         .containsExactly(
             "company-certificate.billing=CN=billing",
@@ -97,10 +98,9 @@ class BrokerLoginsTest {
     assertThat(company.withLogins().resources("kafka", "node1"))
         .filteredOn(KafkaCertificate.class::isInstance)
         .map(KafkaCertificate.class::cast)
-        .allSatisfy(
-            loaded ->
-                assertThat(loaded.trusted().equals("/etc/kafka/clients-authority.pem"))
-                    .isEqualTo(loaded.listeners().contains("apps-company")))
+        .allSatisfy(loaded ->
+            assertThat(loaded.trusted().equals("/etc/kafka/clients-authority.pem"))
+                .isEqualTo(loaded.listeners().contains("apps-company")))
         .anyMatch(loaded -> loaded.listeners().equals(List.of("apps-company")));
   }
 
@@ -180,10 +180,8 @@ class BrokerLoginsTest {
 
     assertThat(PendingUsers.refuseUnlisted(cluster.planContext()))
         .singleElement()
-        .satisfies(
-            each ->
-                assertThat(each.action())
-                    .contains("Restore security.users.etl with login: kerberos"));
+        .satisfies(each ->
+            assertThat(each.action()).contains("Restore security.users.etl with login: kerberos"));
   }
 
   @ParameterizedTest

@@ -41,11 +41,10 @@ class ContentComparisonTest {
     kafka.reading("g", "t", IN_T);
 
     Verdict verdict =
-        after(
-            () -> {
-              kafka.topics.putAll(Map.of("t", "id A, replicas [0, 1] [1, 2]", "new", "id B"));
-              kafka.reading("g", "t", Map.of("t", Map.of(0, 100L, 1, 3L)));
-            });
+        after(() -> {
+          kafka.topics.putAll(Map.of("t", "id A, replicas [0, 1] [1, 2]", "new", "id B"));
+          kafka.reading("g", "t", Map.of("t", Map.of(0, 100L, 1, 3L)));
+        });
 
     assertThat(verdict)
         .isEqualTo(
@@ -58,11 +57,10 @@ class ContentComparisonTest {
     List.of("a", "b", "c").forEach(group -> kafka.idle(group, Map.of("t", Map.of(0, 50L, 1, 50L))));
 
     Verdict verdict =
-        after(
-            () -> {
-              kafka.topics.put("t2000", "id B");
-              kafka.idle("c", Map.of("t", Map.of(0, 9L, 1, 5000L)));
-            });
+        after(() -> {
+          kafka.topics.put("t2000", "id B");
+          kafka.idle("c", Map.of("t", Map.of(0, 9L, 1, 5000L)));
+        });
 
     assertThat(verdict.why())
         .startsWith("topic t2000 was id A, is id B; offset of group c in t-0 was 50, is 9. If you");
@@ -75,12 +73,11 @@ class ContentComparisonTest {
     kafka.idle("returned", IN_T);
 
     Verdict verdict =
-        after(
-            () -> {
-              kafka.groups.remove("idle");
-              kafka.reading("moved-on", "u", Map.of());
-              kafka.reading("returned", "t", Map.of());
-            });
+        after(() -> {
+          kafka.groups.remove("idle");
+          kafka.reading("moved-on", "u", Map.of());
+          kafka.reading("returned", "t", Map.of());
+        });
 
     assertThat(((Verdict.Pass) verdict).proof())
         .endsWith("expired or were deleted: 3, of idle, moved-on, returned");
@@ -102,11 +99,10 @@ class ContentComparisonTest {
     kafka.reading("after", "t", IN_T);
 
     Verdict verdict =
-        after(
-            () -> {
-              kafka.reading("before", "t", Map.of());
-              kafka.rebalancing("after", Map.of());
-            });
+        after(() -> {
+          kafka.reading("before", "t", Map.of());
+          kafka.rebalancing("after", Map.of());
+        });
 
     assertThat(verdict.why())
         .contains("group before in t-0 is missing", "group after in t-0 is missing");

@@ -178,9 +178,8 @@ class MigrationGatesTest {
     Gate copied =
         gate(
             phases().stream()
-                .takeWhile(
-                    phase ->
-                        !phase.resourcesByHost().values().toString().contains(Broker.PROPERTIES))
+                .takeWhile(phase ->
+                    !phase.resourcesByHost().values().toString().contains(Broker.PROPERTIES))
                 .toList(),
             "metadata in controllers and ZooKeeper");
     assertThat(copied.check(queries).why()).contains("do not write to ZooKeeper");
@@ -221,14 +220,12 @@ class MigrationGatesTest {
 
     List<List<String>> between =
         phases().stream()
-            .filter(
-                phase ->
-                    phase.component().equals(Broker.NAME) && phase.rollingRestartPolicy() != null)
-            .map(
-                phase ->
-                    phase.rollingRestartPolicy().stepsBetweenRestarts("node1").stream()
-                        .map(Step::name)
-                        .toList())
+            .filter(phase ->
+                phase.component().equals(Broker.NAME) && phase.rollingRestartPolicy() != null)
+            .map(phase ->
+                phase.rollingRestartPolicy().stepsBetweenRestarts("node1").stream()
+                    .map(Step::name)
+                    .toList())
             .toList();
 
     List<String> withZooKeeper = List.of("leaders returned", "another controller than broker 0");
@@ -291,11 +288,10 @@ class MigrationGatesTest {
 
     lab.cluster
         .hosts()
-        .forEach(
-            host ->
-                lab.cluster
-                    .set("/hosts/" + host + "/roles", "[kafka, kafka-controller]")
-                    .remove("/hosts/" + host + "/zookeeper"));
+        .forEach(host ->
+            lab.cluster
+                .set("/hosts/" + host + "/roles", "[kafka, kafka-controller]")
+                .remove("/hosts/" + host + "/zookeeper"));
     assertThat(stopZooKeeper(findings))
         .singleElement()
         .satisfies(phase -> assertThat(phase.resourcesByHost()).hasSize(3));

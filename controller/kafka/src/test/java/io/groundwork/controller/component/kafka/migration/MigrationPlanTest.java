@@ -177,11 +177,10 @@ class MigrationPlanTest {
     lab.install("migrating").want("zookeeper");
     lab.cluster
         .hosts()
-        .forEach(
-            host ->
-                lab.cluster
-                    .set("/hosts/" + host + "/roles", "[zookeeper, kafka]")
-                    .remove("/hosts/" + host + "/kafka-controller"));
+        .forEach(host ->
+            lab.cluster
+                .set("/hosts/" + host + "/roles", "[zookeeper, kafka]")
+                .remove("/hosts/" + host + "/kafka-controller"));
 
     assertThat(lab.refusals())
         .extracting(Finding::action)
@@ -231,17 +230,17 @@ class MigrationPlanTest {
       delimiter = '|',
       textBlock =
           """
-      /components/kafka/version | 3.9.1 | Kafka 3.9.1 does not support this setting
-      /hosts/node2/kafka/version | 3.9.3 | differ in version: 3.9.2, 3.9.3
-      /hosts/node2/kafka/metadata | kraft | have different metadata
-      /hosts/node2/kafka/id | 1001 | broker id 1001 is above reserved.broker.max.id
-      /hosts/node2/kafka/properties | {min.insync.replicas: 1} | differ in min.insync.replicas
-      /components/kafka/properties | {control.plane.listener.name: A} | does not work with KRaft
-      /components/kafka/properties | {inter.broker.protocol.version: 3.5} | needs protocol 3.9
-      /components/kafka/properties | {zookeeper.set.acl: true} | the way back could not
-      /components/kafka/properties | {create.topic.policy.class.name: a.B} | would not enforce
-      /components/kafka-controller/properties | {metadata.log.dir: /m} | cannot have their own
-      """)
+          /components/kafka/version | 3.9.1 | Kafka 3.9.1 does not support this setting
+          /hosts/node2/kafka/version | 3.9.3 | differ in version: 3.9.2, 3.9.3
+          /hosts/node2/kafka/metadata | kraft | have different metadata
+          /hosts/node2/kafka/id | 1001 | broker id 1001 is above reserved.broker.max.id
+          /hosts/node2/kafka/properties | {min.insync.replicas: 1} | differ in min.insync.replicas
+          /components/kafka/properties | {control.plane.listener.name: A} | does not work with KRaft
+          /components/kafka/properties | {inter.broker.protocol.version: 3.5} | needs protocol 3.9
+          /components/kafka/properties | {zookeeper.set.acl: true} | the way back could not
+          /components/kafka/properties | {create.topic.policy.class.name: a.B} | would not enforce
+          /components/kafka-controller/properties | {metadata.log.dir: /m} | cannot have their own
+          """)
   void anInventoryThatCannotMigrateIsInvalid(String path, String value, String message) {
     lab.want("migrating").cluster.set(path, value);
 

@@ -134,9 +134,8 @@ final class SimulatedMigration {
   void rebuild(String host) {
     apply(
         finalPhases()
-            .map(
-                phase ->
-                    phase.with(Map.of(host, phase.resourcesByHost().getOrDefault(host, List.of()))))
+            .map(phase ->
+                phase.with(Map.of(host, phase.resourcesByHost().getOrDefault(host, List.of()))))
             .toList(),
         Integer.MAX_VALUE);
   }
@@ -231,11 +230,10 @@ final class SimulatedMigration {
   private void listen(String host) {
     FactsBuilder facts = cluster.facts(host).withoutListeners().listener(2181, ZooKeeper.UNIT);
     Map.of(Broker.UNIT, 9092, Controllers.UNIT, 9093)
-        .forEach(
-            (unit, port) -> {
-              if (started.containsKey(host + " " + unit)) {
-                facts.listener(port, unit);
-              }
-            });
+        .forEach((unit, port) -> {
+          if (started.containsKey(host + " " + unit)) {
+            facts.listener(port, unit);
+          }
+        });
   }
 }

@@ -47,9 +47,8 @@ class LargestPlanTest {
       List<StoredReplica> replicas =
           layout.partitions().stream()
               .filter(each -> each.replicas().contains(broker))
-              .map(
-                  each ->
-                      new StoredReplica(each.topic(), each.number(), each.bytes().get(0), false))
+              .map(each ->
+                  new StoredReplica(each.topic(), each.number(), each.bytes().get(0), false))
               .toList();
       LogDirectory directory = new LogDirectory("/data", false, replicas);
       long free = 200_000_000_000_000L - directory.bytes();

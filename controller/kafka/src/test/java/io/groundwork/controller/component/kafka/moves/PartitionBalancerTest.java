@@ -46,12 +46,11 @@ class PartitionBalancerTest {
     Arbitrary<List<PartitionPlacement>> one = topic("a", partitions, brokers);
     Arbitrary<List<PartitionPlacement>> other = topic("b", partitions, brokers);
     return Combinators.combine(one, other, targets)
-        .as(
-            (a, b, ids) -> {
-              List<PartitionPlacement> all = new ArrayList<>(a);
-              all.addAll(b);
-              return new Distribution(all, ids);
-            });
+        .as((a, b, ids) -> {
+          List<PartitionPlacement> all = new ArrayList<>(a);
+          all.addAll(b);
+          return new Distribution(all, ids);
+        });
   }
 
   private static Arbitrary<List<PartitionPlacement>> topic(
@@ -60,24 +59,21 @@ class PartitionBalancerTest {
         Arbitraries.shuffle(IntStream.range(0, brokers).boxed().toList());
     return Arbitraries.integers()
         .between(1, 3)
-        .flatMap(
-            replicas ->
-                Combinators.combine(order, Arbitraries.longs().between(0, 20))
-                    .as(
-                        (ids, bytes) ->
-                            new PartitionPlacement(name, 0, ids.subList(0, replicas), bytes))
-                    .list()
-                    .ofMaxSize(partitions))
+        .flatMap(replicas ->
+            Combinators.combine(order, Arbitraries.longs().between(0, 20))
+                .as((ids, bytes) ->
+                    new PartitionPlacement(name, 0, ids.subList(0, replicas), bytes))
+                .list()
+                .ofMaxSize(partitions))
         .map(PartitionBalancerTest::numbered);
   }
 
   private static List<PartitionPlacement> numbered(List<PartitionPlacement> partitions) {
     return IntStream.range(0, partitions.size())
-        .mapToObj(
-            i -> {
-              PartitionPlacement p = partitions.get(i);
-              return new PartitionPlacement(p.topic(), i, p.replicas(), p.bytes());
-            })
+        .mapToObj(i -> {
+          PartitionPlacement p = partitions.get(i);
+          return new PartitionPlacement(p.topic(), i, p.replicas(), p.bytes());
+        })
         .toList();
   }
 
@@ -199,12 +195,11 @@ class PartitionBalancerTest {
       }
     }
     return counts.values().stream()
-        .allMatch(
-            count -> {
-              var each = brokers.stream().mapToInt(id -> count.getOrDefault(id, 0));
-              var spread = each.summaryStatistics();
-              return spread.getMax() - spread.getMin() <= 1;
-            });
+        .allMatch(count -> {
+          var each = brokers.stream().mapToInt(id -> count.getOrDefault(id, 0));
+          var spread = each.summaryStatistics();
+          return spread.getMax() - spread.getMin() <= 1;
+        });
   }
 
   @Test

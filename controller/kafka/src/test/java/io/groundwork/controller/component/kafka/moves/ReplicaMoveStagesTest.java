@@ -85,13 +85,12 @@ class ReplicaMoveStagesTest {
         ServiceStartRecord.copyPath("zookeeper.service", "/etc/systemd/system/zookeeper.service");
     nodes
         .hosts()
-        .forEach(
-            host ->
-                nodes
-                    .facts(host)
-                    .listener(9092, "kafka.service")
-                    .file(unit, "[Service]\n")
-                    .directory("/var/lib/zookeeper/version-2", "log.1", "snapshot.1"));
+        .forEach(host ->
+            nodes
+                .facts(host)
+                .listener(9092, "kafka.service")
+                .file(unit, "[Service]\n")
+                .directory("/var/lib/zookeeper/version-2", "log.1", "snapshot.1"));
     List<NodeQuery<?>> asked = new ArrayList<>();
     FakeQueries silent =
         (host, query) -> {

@@ -53,12 +53,11 @@ class FeatureDowngradeTest {
       assertThat(risks(component))
           .singleElement()
           .satisfies(e -> assertThat(e.level()).isEqualTo(Level.ERROR))
-          .satisfies(
-              e ->
-                  assertThat(e.seen())
-                      .isEqualTo(
-                          "the cluster uses the features of Kafka 4.4, but the inventory has Kafka"
-                              + " 4.2"));
+          .satisfies(e ->
+              assertThat(e.seen())
+                  .isEqualTo(
+                      "the cluster uses the features of Kafka 4.4, but the inventory has Kafka"
+                          + " 4.2"));
     }
   }
 

@@ -88,11 +88,10 @@ class KafkaPropertiesTest {
     String text = value.replaceAll("[\\[\\]]", "");
     assertThat(problems(version, name + ": '" + text + "'"))
         .singleElement()
-        .satisfies(
-            problem ->
-                assertThat(problem)
-                    .startsWith("'" + text + "' is not valid for " + name + " [")
-                    .contains(hint));
+        .satisfies(problem ->
+            assertThat(problem)
+                .startsWith("'" + text + "' is not valid for " + name + " [")
+                .contains(hint));
   }
 
   @ParameterizedTest

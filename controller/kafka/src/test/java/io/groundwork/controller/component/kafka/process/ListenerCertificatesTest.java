@@ -142,10 +142,8 @@ class ListenerCertificatesTest {
         "/components/kafka/properties",
         "{listener.name.partner.ssl.keystore.location: /etc/partner.pem}");
     assertThat(cluster.resources("kafka", "node1"))
-        .filteredOn(
-            each ->
-                each instanceof KafkaCertificate shown
-                    && shown.key().equals(GivenCertificates.PATH))
+        .filteredOn(each ->
+            each instanceof KafkaCertificate shown && shown.key().equals(GivenCertificates.PATH))
         .map(each -> ((KafkaCertificate) each).port() + " " + ((KafkaCertificate) each).listeners())
         .containsExactly("9094 [scram, office, partner]", "9097 [office]");
     assertThat(cluster.file(PROPERTIES, "kafka", "node1").content())
@@ -198,12 +196,11 @@ class ListenerCertificatesTest {
         .facts("node1")
         .file(GivenCertificates.PATH + "#Valid until ", "Valid until 2030-01-01T00:00:00Z");
     assertThat(cluster.resources("kafka", "node1"))
-        .anyMatch(
-            each ->
-                each instanceof KafkaCertificate shown
-                    && shown.port() == 9094
-                    && shown.key().equals("/etc/kafka/host.pem")
-                    && shown.listeners().containsAll(List.of("scram", "office")));
+        .anyMatch(each ->
+            each instanceof KafkaCertificate shown
+                && shown.port() == 9094
+                && shown.key().equals("/etc/kafka/host.pem")
+                && shown.listeners().containsAll(List.of("scram", "office")));
   }
 
   private Verdict checkGate(FakeQueries handshakes) {
@@ -225,21 +222,14 @@ class ListenerCertificatesTest {
   void theGateShakesHandsWithEachListenerUnderItsAdvertisedName() {
     List<String> asked = new ArrayList<>();
     Verdict verdict =
-        checkGate(
-            (host, query) -> {
-              NodeQuery.TlsClient client = (NodeQuery.TlsClient) query;
-              asked.add(
-                  client.host()
-                      + ":"
-                      + client.port()
-                      + " "
-                      + client.name()
-                      + " "
-                      + client.trusted());
-              return client.port() == 9097
-                  ? new Answer.Failure("no such name", true)
-                  : new Answer.Text("2030");
-            });
+        checkGate((host, query) -> {
+          NodeQuery.TlsClient client = (NodeQuery.TlsClient) query;
+          asked.add(
+              client.host() + ":" + client.port() + " " + client.name() + " " + client.trusted());
+          return client.port() == 9097
+              ? new Answer.Failure("no such name", true)
+              : new Answer.Text("2030");
+        });
     assertThat(asked)
         .containsExactly(
             "10.77.0.11:9095 10.77.0.11 /etc/kafka/authority.pem",
@@ -277,9 +267,8 @@ class ListenerCertificatesTest {
     assertThat(refusal).isInstanceOf(Answer.Failure.class);
     cluster.set(LISTENERS + "/office/advertised", "k_1.example.com");
     Verdict verdict =
-        checkGate(
-            (host, query) ->
-                ((NodeQuery.TlsClient) query).port() == 9097 ? refusal : new Answer.Text("2030"));
+        checkGate((host, query) ->
+            ((NodeQuery.TlsClient) query).port() == 9097 ? refusal : new Answer.Text("2030"));
     assertThat(verdict)
         .isInstanceOf(Verdict.Pass.class)
         .asString()

@@ -44,19 +44,17 @@ class PluginsTest {
         .set("/components/kafka/plugins", "[" + A + "]");
 
     Map.of("kafka", "node2", "kafka-controller", "node1")
-        .forEach(
-            (component, host) -> {
-              Link link = cluster.resource(Link.class, component, host);
-              String classPath =
-                  "/opt/kafka/4.4.0/libs/*:" + Path.of(link.path()).getParent() + "/*";
-              assertThat(link.target()).isEqualTo("/opt/kafka-plugins/a1a1a1a1a1a1/a.jar");
-              assertThat(cluster.resource(ProgramFile.class, component, host).id())
-                  .endsWith(link.target());
-              assertThat(cluster.resource(Unit.class, component, host).content())
-                  .contains(" -cp " + classPath + " ");
-              assertThat(cluster.resource(KafkaStorage.class, component, host).libraries())
-                  .isEqualTo(classPath);
-            });
+        .forEach((component, host) -> {
+          Link link = cluster.resource(Link.class, component, host);
+          String classPath = "/opt/kafka/4.4.0/libs/*:" + Path.of(link.path()).getParent() + "/*";
+          assertThat(link.target()).isEqualTo("/opt/kafka-plugins/a1a1a1a1a1a1/a.jar");
+          assertThat(cluster.resource(ProgramFile.class, component, host).id())
+              .endsWith(link.target());
+          assertThat(cluster.resource(Unit.class, component, host).content())
+              .contains(" -cp " + classPath + " ");
+          assertThat(cluster.resource(KafkaStorage.class, component, host).libraries())
+              .isEqualTo(classPath);
+        });
   }
 
   @Test

@@ -70,18 +70,16 @@ public final class ClusterCertificates {
               ? "Run install, which renews the certificates of the control plane."
               : "Have your CA renew it: its key is not on this node.";
       firstDue(node, CertificateFile.RENEWED)
-          .ifPresent(
-              due ->
-                  new HostCheck(findings, node.name(), KubeadmChecklist.CLUSTER_CERTIFICATE)
-                      .warning(describe(node, due), WHY, action));
+          .ifPresent(due ->
+              new HostCheck(findings, node.name(), KubeadmChecklist.CLUSTER_CERTIFICATE)
+                  .warning(describe(node, due), WHY, action));
       firstDue(node, CertificateFile.AUTHORITIES)
-          .ifPresent(
-              due ->
-                  new HostCheck(findings, node.name(), KubeadmChecklist.CLUSTER_AUTHORITY)
-                      .warning(
-                          describe(node, due),
-                          WHY,
-                          "Replace this CA by hand: kubeadm cannot renew it."));
+          .ifPresent(due ->
+              new HostCheck(findings, node.name(), KubeadmChecklist.CLUSTER_AUTHORITY)
+                  .warning(
+                      describe(node, due),
+                      WHY,
+                      "Replace this CA by hand: kubeadm cannot renew it."));
     }
   }
 

@@ -121,12 +121,11 @@ public final class ClusterEdits {
   private void network(FileLines argument, String setting, Cidr wanted) {
     value(node, argument)
         .filter(present -> Arrays.stream(present.split(",")).noneMatch(each -> is(each, wanted)))
-        .ifPresent(
-            present ->
-                check.error(
-                    "the cluster's " + setting + " is " + present + ", the inventory has " + wanted,
-                    "running pods and services keep their addresses, and would be unreachable",
-                    "Set kubeadm.cluster." + setting + ": " + present + "." + NEW_CLUSTER));
+        .ifPresent(present ->
+            check.error(
+                "the cluster's " + setting + " is " + present + ", the inventory has " + wanted,
+                "running pods and services keep their addresses, and would be unreachable",
+                "Set kubeadm.cluster." + setting + ": " + present + "." + NEW_CLUSTER));
   }
 
   private static boolean is(String text, Cidr wanted) {

@@ -111,9 +111,8 @@ public final class ClusterPreflight {
                     .filter(address -> pods.contains(address) || services.contains(address))
                     .map(address -> "has the address " + address),
                 networks(node)
-                    .filter(
-                        route ->
-                            pods.overlaps(route.network()) || services.overlaps(route.network()))
+                    .filter(route ->
+                        pods.overlaps(route.network()) || services.overlaps(route.network()))
                     .map(route -> "is in the network " + route.network() + " on " + route.device()))
             .toList();
     boolean isBridgeTaken =
@@ -161,11 +160,10 @@ public final class ClusterPreflight {
         .map(line -> line.strip().split("\\s+"))
         .filter(words -> words.length > MASK && words[GATEWAY].equals("00000000"))
         .filter(words -> !words[MASK].equals("00000000"))
-        .map(
-            words ->
-                new LinkRoute(
-                    words[0],
-                    Cidr.parse(address(words[1]) + "/" + Long.bitCount(number(words[MASK])))));
+        .map(words ->
+            new LinkRoute(
+                words[0],
+                Cidr.parse(address(words[1]) + "/" + Long.bitCount(number(words[MASK])))));
   }
 
   private static long number(String hex) {

@@ -122,10 +122,8 @@ public record ControlPlaneReplacement(Host host, List<KubeNode> others) {
     boolean isRecorded = data.entry(KubernetesMember.ETCD_DATA).isPresent();
     boolean hasLostData =
         data.state(KubernetesMember.ETCD_DATA)
-            .filter(
-                now ->
-                    now.content() == Content.MISSING
-                        || (isRecorded && now.content() == Content.EMPTY))
+            .filter(now ->
+                now.content() == Content.MISSING || (isRecorded && now.content() == Content.EMPTY))
             .isPresent();
     return node.isInterrupted() || (node.isMember() && hasLostData);
   }

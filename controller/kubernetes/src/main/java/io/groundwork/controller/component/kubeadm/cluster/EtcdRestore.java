@@ -58,11 +58,8 @@ public record EtcdRestore(
   /** Returns the control planes that get their files from the backup. */
   public List<KubeNode> rebuilt() {
     return controlPlanes().stream()
-        .filter(
-            node ->
-                !node.isMember()
-                    || isForeign(node)
-                    || present(node).manifest("etcd").text().isEmpty())
+        .filter(node ->
+            !node.isMember() || isForeign(node) || present(node).manifest("etcd").text().isEmpty())
         .toList();
   }
 
@@ -134,10 +131,9 @@ public record EtcdRestore(
   /** Returns the phase that gives a node its pod network, without its gates. */
   public static List<Phase> network(List<Phase> phases) {
     return phases.stream()
-        .filter(
-            phase ->
-                phase.gates().stream()
-                    .anyMatch(gate -> gate instanceof NodesReady ready && !ready.listedSuffices()))
+        .filter(phase ->
+            phase.gates().stream()
+                .anyMatch(gate -> gate instanceof NodesReady ready && !ready.listedSuffices()))
         .map(phase -> phase.withGates(List.of()))
         .toList();
   }
@@ -253,13 +249,9 @@ public record EtcdRestore(
   private static List<Step> steps(
       List<KubeNode> nodes, String name, Function<KubeNode, EtcdQuery<Answer.Text>> query) {
     return nodes.stream()
-        .<Step>map(
-            node ->
-                new ClusterChange(
-                    name + " on " + node.name(),
-                    Duration.ofMinutes(1),
-                    node.name(),
-                    query.apply(node)))
+        .<Step>map(node ->
+            new ClusterChange(
+                name + " on " + node.name(), Duration.ofMinutes(1), node.name(), query.apply(node)))
         .toList();
   }
 }

@@ -51,9 +51,8 @@ record EtcdRestoreChecks(EtcdRestore restore) {
                 + ", then put it back and run install.");
       }
       if (node.facts().addresses().stream()
-          .noneMatch(
-              address ->
-                  EtcdRestore.peerUrl(own).contains("//" + IpAddresses.endpoint(address, 2380)))) {
+          .noneMatch(address ->
+              EtcdRestore.peerUrl(own).contains("//" + IpAddresses.endpoint(address, 2380)))) {
         return refuse(
             "the certificates of "
                 + node.name()
@@ -104,13 +103,11 @@ record EtcdRestoreChecks(EtcdRestore restore) {
   private boolean canRead(String installed) {
     return !installed.equals(UNKNOWN)
         && savedVersions().stream()
-            .allMatch(
-                saved ->
-                    !saved.equals(UNKNOWN)
-                        && List.of(0, 1)
-                            .contains(
-                                Version.parse(installed).number(1)
-                                    - Version.parse(saved).number(1)));
+            .allMatch(saved ->
+                !saved.equals(UNKNOWN)
+                    && List.of(0, 1)
+                        .contains(
+                            Version.parse(installed).number(1) - Version.parse(saved).number(1)));
   }
 
   /** Warns of a backup that passes these checks with another version than the installed one. */

@@ -94,12 +94,11 @@ final class FormerNodesDeleted implements Step {
             controlPlane,
             new KubernetesQuery.Objects(
                 kind, namespace, "", List.of(".metadata.name", column), ClusterGate.KUBECTL_MILLIS))
-        .map(
-            table ->
-                table
-                    .text()
-                    .lines()
-                    .map(line -> (line + "\t").split("\t", -1))
-                    .collect(Collectors.toMap(row -> row[0], row -> row[1])));
+        .map(table ->
+            table
+                .text()
+                .lines()
+                .map(line -> (line + "\t").split("\t", -1))
+                .collect(Collectors.toMap(row -> row[0], row -> row[1])));
   }
 }

@@ -42,10 +42,10 @@ public record Keepalived(KubeNode node, String address, List<String> controlPlan
 
   private static final String HEALTH_CHECK =
       """
-    #!/bin/sh
-    # Written by Groundwork; its next run undoes what is changed here.
-    exec %s -q --silent --fail --insecure --noproxy '*' --max-time 4 --output /dev/null https://%s:%s/readyz
-    """;
+      #!/bin/sh
+      # Written by Groundwork; its next run undoes what is changed here.
+      exec %s -q --silent --fail --insecure --noproxy '*' --max-time 4 --output /dev/null https://%s:%s/readyz
+      """;
 
   /** Returns it; empty for a worker, and without {@code virtual_address}. */
   public static Optional<Keepalived> of(Inventory inventory, KubeNode node) {

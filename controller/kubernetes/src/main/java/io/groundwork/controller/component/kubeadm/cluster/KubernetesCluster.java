@@ -44,9 +44,8 @@ public record KubernetesCluster(
   public static Optional<KubernetesCluster> of(PlanContext planContext) {
     Comparator<Host> membersFirst =
         Comparator.<Host, Boolean>comparing(host -> !isMember(planContext, host))
-            .thenComparing(
-                host ->
-                    isMember(planContext, host) && KubeNode.of(planContext, host).isInterrupted());
+            .thenComparing(host ->
+                isMember(planContext, host) && KubeNode.of(planContext, host).isInterrupted());
     return of(planContext.inventory(), membersFirst.thenComparing(BY_NAME));
   }
 

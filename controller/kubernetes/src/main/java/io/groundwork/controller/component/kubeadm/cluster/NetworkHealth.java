@@ -82,18 +82,17 @@ public record NetworkHealth(
   private List<String> wrongSettings(Host host) {
     List<String> wrong = new ArrayList<>();
     KernelRequirements.sysctls(host)
-        .forEach(
-            (key, wanted) -> {
-              String seen =
-                  planContext
-                      .facts(host)
-                      .smallText(KernelRequirements.path(key))
-                      .orElse("missing")
-                      .strip();
-              if (!seen.equals(wanted) && !KernelRequirements.isAccepted(host, key)) {
-                wrong.add(key + " is " + seen);
-              }
-            });
+        .forEach((key, wanted) -> {
+          String seen =
+              planContext
+                  .facts(host)
+                  .smallText(KernelRequirements.path(key))
+                  .orElse("missing")
+                  .strip();
+          if (!seen.equals(wanted) && !KernelRequirements.isAccepted(host, key)) {
+            wrong.add(key + " is " + seen);
+          }
+        });
     return wrong;
   }
 

@@ -60,12 +60,11 @@ public record NodeRecovery(Host host, PlanContext rest) implements MemberRecover
     return new ClusterUpgrade(rest, cluster())
         .pendingServerVersion()
         .filter(KubeNode.settings(host).version()::equals)
-        .map(
-            version ->
-                new Issue(
-                    REFUSED,
-                    "with " + version + ", the node would be newer than a control plane",
-                    "Nothing was changed. Set its kubeadm.version to the former version, bring it back, and then continue the upgrade."));
+        .map(version ->
+            new Issue(
+                REFUSED,
+                "with " + version + ", the node would be newer than a control plane",
+                "Nothing was changed. Set its kubeadm.version to the former version, bring it back, and then continue the upgrade."));
   }
 
   @Override

@@ -35,9 +35,8 @@ record NodesReady(String controlPlane, List<Host> nodes, boolean listedSuffices)
   @Override
   public List<Suspect> suspects() {
     return nodes.stream()
-        .map(
-            node ->
-                new Suspect(node.name(), KUBELET, PreflightRules.KUBELET_PORT, "/var/lib/kubelet"))
+        .map(node ->
+            new Suspect(node.name(), KUBELET, PreflightRules.KUBELET_PORT, "/var/lib/kubelet"))
         .toList();
   }
 

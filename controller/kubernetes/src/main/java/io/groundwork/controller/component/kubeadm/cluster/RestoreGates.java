@@ -67,10 +67,8 @@ final class RestoreGates {
       for (Host node : nodes) {
         List<String> pod =
             pods.stream()
-                .filter(
-                    each ->
-                        each.get(0).equals(KubeNode.nodeName(node))
-                            && each.get(1).equals("Running"))
+                .filter(each ->
+                    each.get(0).equals(KubeNode.nodeName(node)) && each.get(1).equals("Running"))
                 .findFirst()
                 .orElse(null);
         if (pod != null) {

@@ -38,12 +38,11 @@ final class UpgradePreflight {
       versions
           .content(NodeVersion.PACKAGED_KUBELET)
           .or(() -> versions.content(NodeVersion.LINKED_KUBELET))
-          .ifPresent(
-              output ->
-                  check.warning(
-                      "the kubelet does not print its version: " + output.strip(),
-                      "install cannot tell whether it needs an upgrade",
-                      "Install the kubelet again, in the version that it had."));
+          .ifPresent(output ->
+              check.warning(
+                  "the kubelet does not print its version: " + output.strip(),
+                  "install cannot tell whether it needs an upgrade",
+                  "Install the kubelet again, in the version that it had."));
     }
     versions
         .oldest()

@@ -60,10 +60,9 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
 
   void check(Findings findings) {
     reached()
-        .forEach(
-            node ->
-                checkOwner(
-                    node, new HostCheck(findings, node.name(), KubeadmChecklist.VIRTUAL_ADDRESS)));
+        .forEach(node ->
+            checkOwner(
+                node, new HostCheck(findings, node.name(), KubeadmChecklist.VIRTUAL_ADDRESS)));
     for (Keepalived each : all()) {
       if (each.device().isEmpty()) {
         new HostCheck(findings, each.node().name(), KubeadmChecklist.VIRTUAL_ADDRESS)
@@ -120,9 +119,8 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
   private static boolean isTaken(String address, String asker, NodeQueries nodeQueries) {
     List<String> neighbour = List.of("ip", "neighbour", "show", "to", address, "nud", "reachable");
     return Stream.of(KubernetesCluster.API_PORT, SSH_PORT)
-            .map(
-                port ->
-                    nodeQueries.ask(asker, new NodeQuery.Connect(address, port, CONNECT_MILLIS)))
+            .map(port ->
+                nodeQueries.ask(asker, new NodeQuery.Connect(address, port, CONNECT_MILLIS)))
             .anyMatch(reply -> reply.isAnswered() || reply.error() == SystemError.REFUSED)
         || nodeQueries
             .ask(asker, new NodeQuery.Output(neighbour, ClusterGate.KUBECTL_MILLIS))

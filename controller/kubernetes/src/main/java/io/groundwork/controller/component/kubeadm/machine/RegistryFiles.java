@@ -40,14 +40,11 @@ record RegistryFiles(Registries registries, KubeNode node) {
     Map<String, List<RegistryServer>> all = registries.servers();
     registries
         .byName()
-        .forEach(
-            (name, entry) -> {
-              if (entry.mirror() == null
-                  && entry.authority() == null
-                  && !registries.isPlain(name)) {
-                all.remove(name);
-              }
-            });
+        .forEach((name, entry) -> {
+          if (entry.mirror() == null && entry.authority() == null && !registries.isPlain(name)) {
+            all.remove(name);
+          }
+        });
     return all;
   }
 

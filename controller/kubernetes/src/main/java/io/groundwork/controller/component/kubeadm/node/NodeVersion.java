@@ -25,10 +25,8 @@ public record NodeVersion(KubeNode node) {
 
   static final List<FileLines> IMAGES =
       Stream.of("apiserver", "controller-manager", "scheduler")
-          .map(
-              server ->
-                  new FileLines(
-                      "/etc/kubernetes/manifests/kube-" + server + ".yaml", "    image: "))
+          .map(server ->
+              new FileLines("/etc/kubernetes/manifests/kube-" + server + ".yaml", "    image: "))
           .toList();
 
   private static final Pattern VERSION =

@@ -97,15 +97,13 @@ public final class PreflightRules {
 
   private void kernel(Host host) {
     KernelRequirements.sysctls(host)
-        .forEach(
-            (key, value) -> {
-              boolean bridge = key.startsWith("net.bridge.");
-              // Settings that kubeadm does not check are still needed, but only cause a warning.
-              boolean fatal =
-                  !bridge
-                      || (minorVersion.asksForBridgeNetfilter() && key.endsWith("call-iptables"));
-              add(content(key), Kind.SETTING, key, value, fatal);
-            });
+        .forEach((key, value) -> {
+          boolean bridge = key.startsWith("net.bridge.");
+          // Settings that kubeadm does not check are still needed, but only cause a warning.
+          boolean fatal =
+              !bridge || (minorVersion.asksForBridgeNetfilter() && key.endsWith("call-iptables"));
+          add(content(key), Kind.SETTING, key, value, fatal);
+        });
   }
 
   private void programs(boolean docker) {

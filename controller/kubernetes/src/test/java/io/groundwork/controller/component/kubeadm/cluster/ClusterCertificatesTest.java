@@ -38,9 +38,8 @@ class ClusterCertificatesTest {
   private final PlanContextBuilder cluster = KubernetesMembers.of("1.34.3", "1.34.3");
 
   private void at(String time) {
-    CONTROL_PLANES.forEach(
-        host ->
-            cluster.facts(host).clock(time).file("/etc/kubernetes/pki/etcd/peer.crt", CERTIFICATE));
+    CONTROL_PLANES.forEach(host ->
+        cluster.facts(host).clock(time).file("/etc/kubernetes/pki/etcd/peer.crt", CERTIFICATE));
   }
 
   private void addKeys() {
@@ -60,13 +59,12 @@ class ClusterCertificatesTest {
   private List<String> renewals() {
     return new KubeadmComponent()
         .stages(cluster.planContext()).stream()
-            .map(
-                each ->
-                    each.hosts()
-                        + " after "
-                        + each.tasks().get(0).gatesBefore().stream()
-                            .map(gate -> ((ClusterGate) gate).controlPlane())
-                            .toList())
+            .map(each ->
+                each.hosts()
+                    + " after "
+                    + each.tasks().get(0).gatesBefore().stream()
+                        .map(gate -> ((ClusterGate) gate).controlPlane())
+                        .toList())
             .toList();
   }
 

@@ -182,12 +182,8 @@ class ClusterPreflightTest {
   void theEndOfLifeIsWarnedOfOnce(String series, String last, String next) {
     cluster.set("/components/kubeadm/version", series + ".0");
     List<String> hosts = List.of("cp1", "w1");
-    hosts.forEach(
-        host ->
-            cluster
-                .facts(host)
-                .file(KernelRequirements.CGROUP_2, "cpu")
-                .clock(last + "-27T00:00:00Z"));
+    hosts.forEach(host ->
+        cluster.facts(host).file(KernelRequirements.CGROUP_2, "cpu").clock(last + "-27T00:00:00Z"));
     assertThat(findings()).isEmpty();
 
     hosts.forEach(host -> cluster.facts(host).clock(next + "-01T00:00:00Z"));

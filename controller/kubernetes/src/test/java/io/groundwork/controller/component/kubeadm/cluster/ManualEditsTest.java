@@ -141,11 +141,11 @@ class ManualEditsTest {
       delimiter = '|',
       textBlock =
           """
-      kube-controller-manager | '' | --terminated-pod-gc-threshold=100 | --terminated-pod-gc-threshold | cluster/controller_manager | {arguments: {terminated-pod-gc-threshold: 100}}
-      etcd | :2381 | :2381,http://10.77.0.11:2381 | --listen-metrics-urls | cluster/etcd | {arguments: {listen-metrics-urls: 'http://0.0.0.0:2381'}}
-      kubelet | '' | maxPods: 50 | maxPods | kubelet | {maxPods: 50}
-      kubelet | 'enabled: false' | 'enabled: true' | authentication | kubelet | {authentication: {anonymous: {enabled: true}}}
-      """)
+          kube-controller-manager | '' | --terminated-pod-gc-threshold=100 | --terminated-pod-gc-threshold | cluster/controller_manager | {arguments: {terminated-pod-gc-threshold: 100}}
+          etcd | :2381 | :2381,http://10.77.0.11:2381 | --listen-metrics-urls | cluster/etcd | {arguments: {listen-metrics-urls: 'http://0.0.0.0:2381'}}
+          kubelet | '' | maxPods: 50 | maxPods | kubelet | {maxPods: 50}
+          kubelet | 'enabled: false' | 'enabled: true' | authentication | kubelet | {authentication: {anonymous: {enabled: true}}}
+          """)
   void anEditIsRefusedUntilTheInventoryHasIt(
       String file, String from, String to, String name, String setting, String value)
       throws IOException {

@@ -42,13 +42,12 @@ class NodeSettingsTest {
     return new KubeadmComponent()
         .stages(cluster.planContext()).stream()
             .flatMap(stage -> stage.tasks().stream())
-            .map(
-                task ->
-                    task.phase().resourcesByHost().keySet()
-                        + " after "
-                        + task.gatesBefore().stream()
-                            .map(gate -> ((ClusterGate) gate).controlPlane())
-                            .toList())
+            .map(task ->
+                task.phase().resourcesByHost().keySet()
+                    + " after "
+                    + task.gatesBefore().stream()
+                        .map(gate -> ((ClusterGate) gate).controlPlane())
+                        .toList())
             .toList();
   }
 
@@ -163,31 +162,31 @@ class NodeSettingsTest {
       delimiter = '|',
       textBlock =
           """
-      kubelet | {cgroupDriver: cgroupfs} | decided by Groundwork
-      kubelet | {maxpods: 200} | no field maxpods, so Kubernetes would ignore it
-      kubelet | {maxPod: 200} | no field maxPod in Kubernetes 1.34
-      kubelet | {maxPods: many} | kubelet.maxPods cannot be "many"
-      kubelet | {failSwapOn: never} | kubelet.failSwapOn cannot be
-      kubelet | {memorySwap: LimitedSwap} | kubelet.memorySwap is not a map
-      kubelet | {cpuManagerPolicy: Static} | kubelet.cpuManagerPolicy cannot be
-      cluster/proxy | {mode: IPVS} | proxy.mode cannot be "IPVS"
-      cluster/proxy | {ipvs: {strictArp: true}} | proxy.ipvs has no field strictArp
-      kubelet | {evictionHard: {memory.available: 1Gi}} | omits: nodefs.available, nodefs.inodesFree
-      kubelet_arguments | {node-ip: 10.0.0.1} | decided by Groundwork
-      kubelet_arguments | {--v: 2} | not a valid name
-      kubelet_arguments | {provider-id: a b} | has a blank
-      cluster/etcd | {arguments: {data-dir: /srv/etcd}} | decided by Groundwork
-      kubelet | {max-pods: 1} | not a valid name
-      cluster/scheduler | {arguments: {--v: 1}} | not a valid name
-      cluster/scheduler | {arguments: {config: own.yaml}} | own.yaml is not in files
-      cluster/scheduler | {names: [a.example.com]} | no name of api_server
-      cluster/api_server | {files: [none.yaml]} | none.yaml is missing
-      cluster/api_server | {files: [a/x, b/x]} | needs a name of its own
-      cluster/api_server | {arguments: {audit-log-path: /var/log/a}} | audit-policy-file
-      cluster/api_server | {arguments: {disable-admission-plugins: NodeRestriction}} | NodeRestriction
-      cluster/api_server | {arguments: {anonymous-auth: false}} | need anonymous-auth
-      cluster/api_server | {arguments: {enable-bootstrap-token-auth: false}} | decided by Groundwork
-      """)
+          kubelet | {cgroupDriver: cgroupfs} | decided by Groundwork
+          kubelet | {maxpods: 200} | no field maxpods, so Kubernetes would ignore it
+          kubelet | {maxPod: 200} | no field maxPod in Kubernetes 1.34
+          kubelet | {maxPods: many} | kubelet.maxPods cannot be "many"
+          kubelet | {failSwapOn: never} | kubelet.failSwapOn cannot be
+          kubelet | {memorySwap: LimitedSwap} | kubelet.memorySwap is not a map
+          kubelet | {cpuManagerPolicy: Static} | kubelet.cpuManagerPolicy cannot be
+          cluster/proxy | {mode: IPVS} | proxy.mode cannot be "IPVS"
+          cluster/proxy | {ipvs: {strictArp: true}} | proxy.ipvs has no field strictArp
+          kubelet | {evictionHard: {memory.available: 1Gi}} | omits: nodefs.available, nodefs.inodesFree
+          kubelet_arguments | {node-ip: 10.0.0.1} | decided by Groundwork
+          kubelet_arguments | {--v: 2} | not a valid name
+          kubelet_arguments | {provider-id: a b} | has a blank
+          cluster/etcd | {arguments: {data-dir: /srv/etcd}} | decided by Groundwork
+          kubelet | {max-pods: 1} | not a valid name
+          cluster/scheduler | {arguments: {--v: 1}} | not a valid name
+          cluster/scheduler | {arguments: {config: own.yaml}} | own.yaml is not in files
+          cluster/scheduler | {names: [a.example.com]} | no name of api_server
+          cluster/api_server | {files: [none.yaml]} | none.yaml is missing
+          cluster/api_server | {files: [a/x, b/x]} | needs a name of its own
+          cluster/api_server | {arguments: {audit-log-path: /var/log/a}} | audit-policy-file
+          cluster/api_server | {arguments: {disable-admission-plugins: NodeRestriction}} | NodeRestriction
+          cluster/api_server | {arguments: {anonymous-auth: false}} | need anonymous-auth
+          cluster/api_server | {arguments: {enable-bootstrap-token-auth: false}} | decided by Groundwork
+          """)
   void wrongSettingsAreRefusedBeforeAnyConnection(String name, String value, String problem) {
     set(name, value);
     assertThat(cluster.validate("kubeadm").messagesWithPlace())
@@ -218,9 +217,9 @@ class NodeSettingsTest {
       delimiter = '|',
       textBlock =
           """
-      kubelet | {serverTLSBootstrap: true}
-      cluster/api_server | {arguments: {kubelet-certificate-authority: /etc/kubernetes/pki/ca.crt}}
-      """)
+          kubelet | {serverTLSBootstrap: true}
+          cluster/api_server | {arguments: {kubelet-certificate-authority: /etc/kubernetes/pki/ca.crt}}
+          """)
   void aKubeletWithoutAnAcceptedCertificateGetsAWarning(String name, String value) {
     Answer refusal = new Answer.Failure("remote error: tls: internal error", false);
     assertThat(findingsIfLogsGive(refusal)).isEmpty();

@@ -25,9 +25,8 @@ class NodeTaintsTest {
   private static String warnings(String nodes) {
     PlanContext context = KubernetesMembers.of("1.34.3", "1.34.3").planContext();
     FakeQueries answers = (host, query) -> new Answer.Text(nodes);
-    return Findings.of(
-            findings ->
-                new KubeadmComponent().liveChecks(context).run(LiveCheck.WORK, answers, findings))
+    return Findings.of(findings ->
+            new KubeadmComponent().liveChecks(context).run(LiveCheck.WORK, answers, findings))
         .all()
         .toString();
   }

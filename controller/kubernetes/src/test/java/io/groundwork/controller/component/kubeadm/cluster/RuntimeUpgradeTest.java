@@ -57,12 +57,11 @@ class RuntimeUpgradeTest {
     cluster = KubernetesMembers.of(present, wanted);
     cluster.facts("w1").directory("/opt/containerd", "1.7.24", "bin", "lib");
     Map.of("containerd", "1.7.24", "runc", "1.1.5")
-        .forEach(
-            (name, version) ->
-                cluster
-                    .facts("w1")
-                    .link("/usr/local/bin/" + name, "/opt/" + name + "/" + version + "/bin/" + name)
-                    .file(ArchiveRecord.file("/opt/" + name + "/" + version), "sha256:" + FORMER));
+        .forEach((name, version) ->
+            cluster
+                .facts("w1")
+                .link("/usr/local/bin/" + name, "/opt/" + name + "/" + version + "/bin/" + name)
+                .file(ArchiveRecord.file("/opt/" + name + "/" + version), "sha256:" + FORMER));
     node.answers.put(NodeQuery.Output.class, new Answer.Text("containerd github.com/c v1.7.24 x"));
     name("1.7.24", FORMER);
   }
@@ -94,10 +93,9 @@ class RuntimeUpgradeTest {
   private List<String> work() {
     return new KubeadmComponent()
         .stages(cluster.planContext()).get(0).tasks().stream()
-            .flatMap(
-                task ->
-                    task.phase().resourcesByHost().get("w1").stream()
-                        .map(each -> task.drainedHosts() + " " + each.id()))
+            .flatMap(task ->
+                task.phase().resourcesByHost().get("w1").stream()
+                    .map(each -> task.drainedHosts() + " " + each.id()))
             .toList();
   }
 

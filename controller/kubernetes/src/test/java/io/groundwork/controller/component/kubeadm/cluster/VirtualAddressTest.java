@@ -66,11 +66,10 @@ class VirtualAddressTest {
   }
 
   private List<String> errorsIfSilentWithNeighbours(String table) {
-    return errorsOfFreeAddress(
-        (host, query) ->
-            query instanceof NodeQuery.Output
-                ? new Answer.Text(table)
-                : new Answer.Failure("Connect timed out", false));
+    return errorsOfFreeAddress((host, query) ->
+        query instanceof NodeQuery.Output
+            ? new Answer.Text(table)
+            : new Answer.Failure("Connect timed out", false));
   }
 
   private List<String> errorsOfFreeAddress(FakeQueries hosts) {

@@ -167,11 +167,10 @@ class NodeSupplyTest {
             cluster.file("/etc/firewalld/policies/groundwork-pods.xml", "kubeadm", "w1").content())
         .contains(
             cluster.inventory().with("kubeadm").stream()
-                .map(
-                    host ->
-                        "<source address=\""
-                            + host.address()
-                            + "\"/><destination address=\"10.244.0.0/16\"/>")
+                .map(host ->
+                    "<source address=\""
+                        + host.address()
+                        + "\"/><destination address=\"10.244.0.0/16\"/>")
                 .toList());
     assertThat(cluster.resources("kubeadm", "w1"))
         .extracting(Resource::id)
