@@ -110,7 +110,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>main</id>
+            <id>controller</id>
             <goals><goal>compile</goal></goals>
             <configuration>
               <skipMain>${analysis.skip}</skipMain>

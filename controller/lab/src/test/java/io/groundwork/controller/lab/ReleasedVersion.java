@@ -29,6 +29,14 @@ public enum ReleasedVersion {
       mv "$2.part" "$2"
       """;
 
+  /** These releases were made for Java 17, and what they write may depend on it. */
+  private static final String ON_JAVA_17 =
+      """
+      jlink=$(compgen -G '/usr/lib/jvm/*17*/bin/jlink' | head -n 1)
+      [ -n "$jlink" ] || { echo "this release needs a JDK 17 in /usr/lib/jvm" >&2; exit 1; }
+      JAVA_HOME=${jlink%/bin/jlink} exec "$0" "$@"
+      """;
+
   private final String commit;
 
   ReleasedVersion(String commit) {
@@ -41,7 +49,7 @@ public enum ReleasedVersion {
     List<String> extract =
         List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", tree + "", commit);
     RunningCommand.start(Map.of(), extract).await(TIMEOUT).expectExit(0);
-    Stream<String> launcher = Stream.of(tree.resolve("groundwork").toString());
+    Stream<String> launcher = Stream.of("bash", "-c", ON_JAVA_17, tree + "/groundwork");
     return RunningCommand.start(
             Map.of("GROUNDWORK_BUILD", "yes"),
             Stream.concat(launcher, Stream.of(arguments)).toList())
