@@ -159,6 +159,17 @@ class HostRuntimesTest {
   }
 
   @Test
+  void aJdkThatCannotRunIsNotWrittenEvenIfTheOwnOneRunsTheAgent() throws IOException {
+    tarball("jdk-17.0.9.tar.gz", "17.0.9", "x86_64;;GLIBC_2.41");
+    String fitting = tarball("jdk-17.0.1.tar.gz", "17.0.1", "x86_64;;GLIBC_2.17");
+    StarterArchives folder = offerFolder();
+
+    assertThat(runtimes().firstChoice(host("node1"))).isNull();
+    assertThat(chosen("node1", NEW)).isEqualTo("own");
+    assertThat(folder.jdks().java17("x86_64").get(0)).contains(fitting);
+  }
+
+  @Test
   void aNewerJavaRunsTheAgentButIsNotWrittenForTheServices() throws IOException {
     tarball("jdk-17.0.9.tar.gz", "17.0.9", "x86_64;;GLIBC_2.34");
     tarball("OpenJDK25U-jdk_x64_linux_hotspot_25.0.3_9.tar.gz", "25", "x86_64;;GLIBC_2.17");

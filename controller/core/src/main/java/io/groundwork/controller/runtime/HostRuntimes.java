@@ -70,6 +70,10 @@ public final class HostRuntimes implements RuntimeProvider {
 
   @Override
   public @Nullable AgentRuntime firstChoice(Host host) {
+    if (offered != null) {
+      // The host must describe itself, since the services' JDK is chosen for it, too.
+      return null;
+    }
     ArchiveSpec spec = AgentComponent.runtimeJdk(host);
     if (spec != null) {
       return cache.find(jdks.home(jdks.resolve(spec)));
@@ -88,6 +92,13 @@ public final class HostRuntimes implements RuntimeProvider {
 
   @Override
   public AgentRuntime of(Host host, Platform platform) {
+    if (offered != null) {
+      offered.addHost(spec ->
+          fromArchive(spec)
+              .requirements
+              .filter(needs -> needs.unmetBy(platform).isEmpty())
+              .isPresent());
+    }
     NoRuntimeError error =
         new NoRuntimeError(host.name(), platform, offered == null ? null : offered.option());
     for (Supplier<Candidate> next : candidates(host)) {
@@ -132,22 +143,10 @@ public final class HostRuntimes implements RuntimeProvider {
         .forEachOrdered(spec -> all.add(() -> fromArchive(spec)));
     if (offered != null) {
       for (Supplier<ArchiveSpec> archive : offered.archives()) {
-        all.add(() -> fromOffer(offered, archive));
+        all.add(() -> fromArchive(archive.get()));
       }
     }
     return all;
-  }
-
-  private Candidate fromOffer(OfferedJdks offer, Supplier<ArchiveSpec> archive) {
-    Candidate jdk = fromArchive(archive.get());
-    return new Candidate(
-        jdk.name,
-        jdk.requirements,
-        jdk.feature,
-        () -> {
-          offer.markNeeded(archive);
-          return jdk.runtime.get();
-        });
   }
 
   /** Refuses a setting that cannot be right for any host. */

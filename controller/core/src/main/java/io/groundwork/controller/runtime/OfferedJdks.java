@@ -2,8 +2,8 @@ package io.groundwork.controller.runtime;
 
 import io.groundwork.controller.component.ArchiveSpec;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class OfferedJdks {
   private final String option;
   private final List<Supplier<ArchiveSpec>> archives;
-  private final AtomicInteger lastNeeded = new AtomicInteger(-1);
+  private final List<Predicate<ArchiveSpec>> hosts = new CopyOnWriteArrayList<>();
 
   /**
    * @param option of the command line, which names the folder with the tarballs
@@ -31,14 +31,21 @@ public final class OfferedJdks {
     return archives;
   }
 
-  void markNeeded(Supplier<ArchiveSpec> archive) {
-    lastNeeded.accumulateAndGet(archives.indexOf(archive), Math::max);
+  void addHost(Predicate<ArchiveSpec> canRun) {
+    hosts.add(canRun);
   }
 
-  /** Returns the JDK of the most demanding host; empty if Groundwork's own runs on all. */
-  public Optional<ArchiveSpec> needed() {
-    int index = lastNeeded.get();
-    return index < 0 ? Optional.empty() : Optional.of(archives.get(index).get());
+  /** Checks whether a JDK runs on all hosts that have got an agent, whichever JDK that runs on. */
+  public boolean fitsAllHosts(Supplier<ArchiveSpec> archive) {
+    if (hosts.isEmpty()) {
+      return true;
+    }
+    try {
+      ArchiveSpec jdk = archive.get();
+      return hosts.stream().allMatch(canRun -> canRun.test(jdk));
+    } catch (UnavailableJdkException _) {
+      return false;
+    }
   }
 
   /** Thrown if an offered JDK cannot be read or downloaded. The next one is tried. */

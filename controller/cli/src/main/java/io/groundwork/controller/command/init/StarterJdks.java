@@ -77,14 +77,13 @@ public final class StarterJdks {
   }
 
   /**
-   * Returns the lines for Java 17, on which every Kafka from 2.4 to 4 runs. Tarballs that the
-   * search for the agent's JDK has found unfit for a host are passed over.
+   * Returns the lines for Java 17, on which every Kafka from 2.4 to 4 runs. Tarballs that cannot
+   * run on a host are passed over.
    */
   public List<String> java17(String arch) throws IOException {
-    Optional<String> needed = offered.needed().map(ArchiveSpec::location);
     return lines(
         named(arch, 17)
-            .filter(file -> isJava17(file) && needed.map(file.toString()::equals).orElse(true))
+            .filter(file -> isJava17(file) && offered.fitsAllHosts(() -> spec(file)))
             .findFirst(),
         arch);
   }
