@@ -11,7 +11,7 @@ against() {
   # Builds each side, and fills its caches: the agent's runtime, the probe, and the digests of the tarballs.
   for side in commit checkout; do
     bare
-    timed "${programs[$side]}" install -i "$inventory"
+    timed_side "$side" install
   done
 
   for ((round = 0; round < runs; round++)); do
@@ -21,7 +21,7 @@ against() {
       bare
       sample "$side" first install
       # Kafka's own compilers are busy after its start.
-      timed "${programs[$side]}" verify -i "$inventory"
+      timed_side "$side" verify
       for _ in 1 2 3; do
         sample "$side" second install --output json
         grep -q '"event":"summary".*"changed":0,' "$log" || refuse "the second run of the $side has changed something"
@@ -37,11 +37,14 @@ against() {
   done
 }
 
+# timed_side SIDE COMMAND…: each side has a cache of its own, since one would replace what the other has stored about the tarballs.
+timed_side() { XDG_CACHE_HOME=$root/controller/target/bench/cache-$1 timed "${programs[$1]}" "${@:2}" -i "$inventory"; }
+
 # sample SIDE STEP COMMAND…: adds a run to times and processor. The processor time is the whole machine's, so the agents count, too.
 sample() {
   local before
   before=$(busy_millis)
-  timed "${programs[$1]}" "${@:3}" -i "$inventory"
+  timed_side "$1" "${@:3}"
   times[$1 $2]+=" $millis" processor[$1 $2]+=" $(($(busy_millis) - before))"
   echo "bench: $1, $2: $millis ms" >&2
 }
