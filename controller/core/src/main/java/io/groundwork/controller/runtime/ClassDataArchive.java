@@ -38,8 +38,8 @@ final class ClassDataArchive {
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01",
           "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
-          // Java 17 would generate a class for each accessor that is called 15 times, and later
-          // ones at its first call.
+          // Reflection would generate a class for each accessor, which costs more than it saves.
+          // The first option prevents that on Java 17, the second on later versions.
           "-Dsun.reflect.inflationThreshold=1000",
           "-Djdk.reflect.useNativeAccessorOnly=true",
           "-Xms24m",
