@@ -29,7 +29,8 @@ page_address() { grep -os 'http://[^ ]*' "$lab_directory/console"; }
 make_healthy() {
   lab join node1
   lab enter node2 systemctl start kafka
-  page_says '>Healthy'
+  # The verdict alone: the runbooks that the page shows with a problem have the word, too.
+  page_says 'role="status">Healthy'
 }
 
 kill_broker() {
