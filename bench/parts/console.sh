@@ -29,7 +29,7 @@ page_address() { grep -os 'http://[^ ]*' "$lab_directory/console"; }
 make_healthy() {
   lab join node1
   lab enter node2 systemctl start kafka
-  # The verdict alone: the runbooks that the page shows with a problem have the word, too.
+  # Matches only the verdict of the page, because its embedded runbooks also contain the word Healthy.
   page_says 'role="status">Healthy'
 }
 
