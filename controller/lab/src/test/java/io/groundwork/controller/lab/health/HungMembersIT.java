@@ -6,9 +6,9 @@ import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.FaultScenario;
 import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
-import io.groundwork.controller.lab.MarkingReporter;
 import io.groundwork.controller.lab.NumberedTopics;
 import io.groundwork.controller.lab.OnLab;
+import io.groundwork.controller.lab.PluginJar;
 import io.groundwork.controller.lab.Suite;
 import io.groundwork.controller.lab.UnitHistory;
 import java.io.IOException;
@@ -76,7 +76,7 @@ class HungMembersIT {
   }
 
   private HostsYaml withPlugin(HostsYaml hosts) throws IOException {
-    Path jar = MarkingReporter.pack(folder, HangingReporter.class);
+    Path jar = PluginJar.pack(folder, HangingReporter.class);
     return hosts
         .set("/components/kafka/plugins", "[{file: " + jar + "}]")
         .set(PROPERTIES + "metric.reporters", HangingReporter.class.getName());

@@ -10,6 +10,7 @@ import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.LabState;
 import io.groundwork.controller.lab.MarkingReporter;
 import io.groundwork.controller.lab.OnLab;
+import io.groundwork.controller.lab.PluginJar;
 import io.groundwork.controller.lab.Suite;
 import io.groundwork.controller.load.KafkaLoad;
 import java.io.IOException;
@@ -41,7 +42,7 @@ class LiveChecksIT {
   void runsNameWhatDiffersAndNothingIsLost(@TempDir Path directory)
       throws IOException, InterruptedException {
     lab.markDirty();
-    Path jar = MarkingReporter.pack(directory);
+    Path jar = PluginJar.pack(directory, MarkingReporter.class);
     HostsYaml inventory =
         lab.kafka4Inventory()
             .set(
