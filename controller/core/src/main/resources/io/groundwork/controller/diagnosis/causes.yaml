@@ -375,8 +375,8 @@
 
 - name: java-too-old
   pattern: 'UnsupportedClassVersionError: (?<class>\S+) has been compiled by a more recent version of the Java Runtime \(class file version (?<needs>\d+)\.\d+\), this version of the Java Runtime only recognizes class file versions up to (?<has>\d+)'
-  means: the Java version of this host is too old for this release, which needs class file version ${needs}; this Java supports up to ${has} (52 is Java 8, 55 is 11, 61 is 17)
-  next: Set jdk.archive or jdk.package to a JDK that the release supports.
+  means: the Java version of this host is too old for ${class}, which needs class file version ${needs}; this Java supports up to ${has} (52 is Java 8, 55 is 11, 61 is 17, 65 is 21, 69 is 25)
+  next: Set jdk.archive or jdk.package to a newer JDK that the release supports. If the class is from a plug-in, you can instead use a build of it for this Java.
   lasts: true
 
 - name: java-too-new

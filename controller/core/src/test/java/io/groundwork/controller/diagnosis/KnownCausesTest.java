@@ -67,6 +67,14 @@ class KnownCausesTest {
   }
 
   @Test
+  void aClassForANewerJavaIsNamedSinceItMayBeFromAPlugin() {
+    RecognizedCause found = recognize("java-too-old");
+
+    assertThat(found.meaning()).contains("too old for New, which needs class file version 69");
+    assertThat(found.next()).contains("plug-in");
+  }
+
+  @Test
   void namesAreUnique() {
     assertThat(names()).doesNotHaveDuplicates();
   }
