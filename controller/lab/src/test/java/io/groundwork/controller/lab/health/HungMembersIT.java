@@ -68,7 +68,8 @@ class HungMembersIT {
 
     assertThat(UnitHistory.processes(lab, "kafka", List.of("node2", "node3"))).isEqualTo(others);
 
-    suspendAtItsStart("node2", "kafka");
+    // A suspended process would not do: systemd continues it, and SIGTERM may then end it.
+    hangInTheirShutdown(List.of("node2"));
     Groundwork.run("reset", "--yes", "-i", hosts.write().toString()).expectExit(0);
     assertThat(lab.asRoot("node2", "journalctl _PID=1 UNIT=kafka.service"))
         .contains("status=9/KILL")
@@ -84,8 +85,7 @@ class HungMembersIT {
 
   private void allBrokersHangInTheirShutdown(HostsYaml hosts) {
     suspendAtItsStart("node3", "kafka-controller");
-    Lab.NODES.forEach(node -> lab.asRoot(node, "touch " + HangingReporter.TRIGGER + PID));
-    Lab.NODES.forEach(node -> await(node, "! ss -ltn | grep -q ':9092 '"));
+    hangInTheirShutdown(Lab.NODES);
     lab.asRoot("node2", "systemctl stop --no-block kafka");
 
     assertThat(run(3, "status", hosts))
@@ -122,6 +122,11 @@ class HungMembersIT {
     Lab.NODES.forEach(node -> lab.asRoot(node, "systemctl kill -s CONT kafka-controller kafka"));
     run(0, "start", hosts);
     assertThat(UnitHistory.processes(lab, "kafka", Lab.NODES)).isEqualTo(before);
+  }
+
+  private void hangInTheirShutdown(List<String> brokers) {
+    brokers.forEach(node -> lab.asRoot(node, "touch " + HangingReporter.TRIGGER + PID));
+    brokers.forEach(node -> await(node, "! ss -ltn | grep -q ':9092 '"));
   }
 
   private void suspendAtItsStart(String node, String unit) {
