@@ -51,6 +51,13 @@ class HostsRepairTest {
   }
 
   @Test
+  void aHostWithoutSystemdGetsOnlyTheNames() {
+    cluster.facts("node1").systemd(0);
+
+    assertThat(cluster.resources("hosts", "node1")).singleElement().isInstanceOf(HostsFile.class);
+  }
+
+  @Test
   void theScriptWritesWhatInstallWrites() throws IOException {
     List<String> lines =
         List.of(

@@ -116,9 +116,13 @@ public final class HostsComponent implements Component, RebootHooks {
       Facts facts = planContext.facts(host);
       List<Resource> resources = new ArrayList<>();
       HostsFile names = new HostsFile(names(planContext, host, sorted, withoutIp));
-      resources.add(HostsRepair.script(planContext, host, names));
-      resources.add(names);
-      resources.addAll(HostsRepair.units());
+      if (facts.systemdVersion() == 0) {
+        resources.add(names); // Nothing would run the repair.
+      } else {
+        resources.add(HostsRepair.script(planContext, host, names));
+        resources.add(names);
+        resources.addAll(HostsRepair.units());
+      }
       Needrestart.exemptions(host, facts).ifPresent(resources::add);
       work.put(host.name(), resources);
     }
