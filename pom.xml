@@ -4,7 +4,7 @@
 
   <groupId>io.groundwork</groupId>
   <artifactId>groundwork</artifactId>
-  <version>1.5.0</version>
+  <version>1.6.0</version>
   <packaging>pom</packaging>
   <name>Groundwork</name>
   <description>Turns a list of bare machines into verified ZooKeeper, Kafka, NFS and Kubernetes-ready nodes.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.groundwork</groupId>
     <artifactId>groundwork</artifactId>
-    <version>1.5.0</version>
+    <version>1.6.0</version>
   </parent>
   <artifactId>groundwork-controller</artifactId>
   <name>Groundwork controller</name>
