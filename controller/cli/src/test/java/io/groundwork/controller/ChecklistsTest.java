@@ -23,10 +23,11 @@ class ChecklistsTest {
     assertThat(checks).extracting(Check::id).doesNotHaveDuplicates();
   }
 
-  @Test
-  void everyReleasedIdStillNamesACheck() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"1.5.0", "1.6.0"})
+  void everyReleasedIdStillNamesACheck(String version) throws IOException {
     List<String> released =
-        Files.readAllLines(Path.of("src/test/resources/release-1.5.0/checks.txt"));
+        Files.readAllLines(Path.of("src/test/resources/release-" + version, "checks.txt"));
 
     assertThat(checks).extracting(Check::id).containsAll(released);
   }

@@ -71,7 +71,11 @@ class FifthReleaseTest {
     assertThat(records().resolve("started/" + component + ".service" + path))
         .content()
         .isEqualTo(
-            ReleasedTexts.withoutThreshold(
-                ReleasedCluster.installed(node()).file(path, component, "node1").content()));
+            asReleased(ReleasedCluster.installed(node()).file(path, component, "node1").content()));
+  }
+
+  /** Returns today's text of a file without what changes it, but restarts no service. */
+  String asReleased(String text) {
+    return ReleasedTexts.withoutThreshold(text);
   }
 }

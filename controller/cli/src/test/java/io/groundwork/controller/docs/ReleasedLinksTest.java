@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the links that releases 1.4.0 and 1.5.0 print, and those that 1.3.0 writes into alert
+ * Checks the links that releases 1.4.0 to 1.6.0 print, and those that 1.3.0 writes into alert
  * rules. Users keep their rules, so a page that moves leaves one behind that forwards.
  */
 class ReleasedLinksTest {
@@ -20,6 +20,9 @@ class ReleasedLinksTest {
         .isNotEmpty()
         .allMatch(Page::exists);
     assertThat(Files.readAllLines(ReleasedSamples.ofSixthRelease("links.txt")))
+        .isNotEmpty()
+        .allMatch(Page::exists);
+    assertThat(Files.readAllLines(ReleasedSamples.ofSeventhRelease("links.txt")))
         .isNotEmpty()
         .allMatch(Page::exists);
   }

@@ -13,7 +13,8 @@ public enum ReleasedVersion {
   V1_2_0("d42539f2"),
   V1_3_0("b4f2f4fe"),
   V1_4_0("085374e6"),
-  V1_5_0("787481ee");
+  V1_5_0("787481ee"),
+  V1_6_0("23814c1ae");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
@@ -29,7 +30,7 @@ public enum ReleasedVersion {
       mv "$2.part" "$2"
       """;
 
-  /** These releases were made for Java 17, and what they write may depend on it. */
+  /** Releases up to 1.5.0 were made for Java 17, and what they write may depend on it. */
   private static final String ON_JAVA_17 =
       """
       jlink=$(compgen -G '/usr/lib/jvm/*17*/bin/jlink' | head -n 1)
@@ -49,7 +50,10 @@ public enum ReleasedVersion {
     List<String> extract =
         List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", tree + "", commit);
     RunningCommand.start(Map.of(), extract).await(TIMEOUT).expectExit(0);
-    Stream<String> launcher = Stream.of("bash", "-c", ON_JAVA_17, tree + "/groundwork");
+    Stream<String> launcher =
+        compareTo(V1_5_0) <= 0
+            ? Stream.of("bash", "-c", ON_JAVA_17, tree + "/groundwork")
+            : Stream.of(tree + "/groundwork");
     return RunningCommand.start(
             Map.of("GROUNDWORK_BUILD", "yes"),
             Stream.concat(launcher, Stream.of(arguments)).toList())

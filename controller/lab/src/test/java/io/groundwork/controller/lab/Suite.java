@@ -98,7 +98,7 @@ public final class Suite {
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
   public static final String PLATFORMS = "platforms";
 
-  /** Clusters that the last four releases installed. */
+  /** Clusters that the last five releases installed. */
   public static final String RELEASE = "release";
 
   /** Clusters that the releases before them installed. */

@@ -19,7 +19,8 @@ class PublicInterfaceTest {
         ReleasedSamples.ofThirdRelease("interface.txt"),
         ReleasedSamples.ofFourthRelease("interface.txt"),
         ReleasedSamples.ofFifthRelease("interface.txt"),
-        ReleasedSamples.ofSixthRelease("interface.txt"));
+        ReleasedSamples.ofSixthRelease("interface.txt"),
+        ReleasedSamples.ofSeventhRelease("interface.txt"));
   }
 
   @ParameterizedTest

@@ -42,7 +42,7 @@ class ReleasedInventoriesTest {
 
   static List<Path> examples() throws IOException {
     List<Path> examples = new ArrayList<>();
-    for (String version : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0")) {
+    for (String version : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0")) {
       try (Stream<Path> files = Files.list(Path.of("src/test/resources/inventories-" + version))) {
         files.filter(file -> file.toString().endsWith(".yaml")).sorted().forEach(examples::add);
       }

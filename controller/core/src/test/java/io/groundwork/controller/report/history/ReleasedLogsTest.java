@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Reads run logs and saved plans of versions 1.0.0, and 1.2.0 to 1.5.0. */
+/** Reads run logs and saved plans of versions 1.0.0, and 1.2.0 to 1.6.0. */
 class ReleasedLogsTest {
   private static final String RUN = "20261226-010629-install-15200";
   private static final Path LOG = ReleasedSamples.path("runs/" + RUN + ".jsonl");
@@ -63,6 +63,9 @@ class ReleasedLogsTest {
             List.of("voter 3000", "topics ready")),
         Arguments.of(
             ReleasedSamples.ofSixthRelease("runs/20270104-173739-install-27968.jsonl"),
+            List.of("voter 3000", "topics ready")),
+        Arguments.of(
+            ReleasedSamples.ofSeventhRelease("runs/20270109-132115-install-14427.jsonl"),
             List.of("voter 3000", "topics ready")));
   }
 
@@ -75,7 +78,7 @@ class ReleasedLogsTest {
     assertThat(log.damaged()).isZero();
     assertThat(log.entries()).hasSameSizeAs(Files.readAllLines(file));
     assertThat(RunPage.render(log, List.of())).contains(shown);
-    assertThat(SavedPlan.read(plan, "1.6.0").inventory()).endsWith("/changed.yaml");
+    assertThat(SavedPlan.read(plan, "2.0.0").inventory()).endsWith("/changed.yaml");
     assertThat(RunPage.render(RunLog.read(plan), List.of())).contains("rows partitions");
   }
 

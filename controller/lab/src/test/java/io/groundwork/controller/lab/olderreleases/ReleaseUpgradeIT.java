@@ -43,17 +43,20 @@ class ReleaseUpgradeIT {
 
   @Test
   void aClusterNeedsNoRestartAndItsSavedPlanIsApplied() throws InterruptedException {
-    HostsYaml inventory = lab.kafka4Inventory();
+    HostsYaml inventory = lab.kafka4Inventory().remove("/components/security");
     ReleasedVersion.V1_0_0.run("install", "-i", inventory.write().toString()).expectExit(0);
+    inventory.set("/components/security/encryption", "none");
     // No install yet: 1.0.0 would take the drop-in that it writes for a reason to restart.
     assertThat(Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(2).out())
         .doesNotContain("restarts");
 
-    String file = inventory.set("/components/kafka/properties/num.io.threads", "6").write() + "";
+    inventory.set("/components/kafka/properties/num.io.threads", "6");
+    String released = inventory.remove("/components/security").write().toString();
     String plan = folder.resolve("threads.plan").toString();
-    ReleasedVersion.V1_0_0.run("plan", "-i", file, "--out", plan).expectExit(2);
+    ReleasedVersion.V1_0_0.run("plan", "-i", released, "--out", plan).expectExit(2);
+    String file = inventory.set("/components/security/encryption", "none").write().toString();
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("planned"))) {
-      Groundwork.run("install", plan).expectExit(0);
+      Groundwork.run("install", plan, "-i", file).expectExit(0);
       lab.endWithoutRefusal(load, "a plan of 1.0.0");
     }
     assertThat(lab.asRoot("node3", "cat /etc/kafka/server.properties"))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the same clusters with version 1.4.0, which kept no record of passed gates. */
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
-class FifthReleaseIT extends LastReleaseIT {
+class FifthReleaseIT extends NoRestartScenarios {
   FifthReleaseIT(Lab lab, @TempDir Path folder) {
     super(lab, folder);
   }

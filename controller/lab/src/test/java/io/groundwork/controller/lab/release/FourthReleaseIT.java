@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the same clusters with version 1.3.0, whose saved plans have no kinds. */
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
-class FourthReleaseIT extends LastReleaseIT {
+class FourthReleaseIT extends NoRestartScenarios {
   FourthReleaseIT(Lab lab, @TempDir Path folder) {
     super(lab, folder);
   }

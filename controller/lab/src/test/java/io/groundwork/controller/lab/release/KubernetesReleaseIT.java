@@ -33,6 +33,11 @@ class KubernetesReleaseIT {
 
   @Test
   void neitherAPodNorANodesServiceOfTheLastReleaseRestarts() {
+    continueWithoutRestarts(ReleasedVersion.V1_6_0);
+  }
+
+  @Test
+  void neitherAPodNorANodesServiceOfTheSixthReleaseRestarts() {
     continueWithoutRestarts(ReleasedVersion.V1_5_0);
   }
 

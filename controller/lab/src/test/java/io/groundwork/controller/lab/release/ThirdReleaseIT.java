@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the same clusters with version 1.2.0, which kept no records of hosts and data. */
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
-class ThirdReleaseIT extends LastReleaseIT {
+class ThirdReleaseIT extends NoRestartScenarios {
   ThirdReleaseIT(Lab lab, @TempDir Path folder) {
     super(lab, folder);
   }
