@@ -21,7 +21,7 @@ settings:
     [jdk.archive, jdk.package]
   They need a company's CA, OAuth provider, KDC or database:
     [security.certificates, security.oauth.*, security.kerberos.*, security.users.subject, kafka-connect.plugins.*]
-  The clients that check the messages need all rights at the plain port:
+  The clients that check the messages need their default rights at the plain port:
     [security.anonymous.*]
   The source of the standby has no TLS:
     [kafka-connect.mirrors.from.user, kafka-connect.mirrors.from.client, security.unblock]

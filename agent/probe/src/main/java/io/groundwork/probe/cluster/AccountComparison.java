@@ -146,7 +146,8 @@ final class AccountComparison {
 
   private boolean isRecorded(AclBinding acl) {
     return isForAllHosts(acl)
-        && isAllowedTo(acl, user -> record.has(AccountRecord.granted(user, acl)));
+        && acl.entry().principal().startsWith(AclBindings.USER)
+        && record.has(AccountRecord.granted(AclBindings.user(acl), acl));
   }
 
   private boolean isRemoved(AclBinding acl) {

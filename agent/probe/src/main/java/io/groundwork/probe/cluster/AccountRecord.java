@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -20,13 +21,14 @@ import org.apache.kafka.common.resource.ResourceType;
  * lasts as long as they do, on whichever hosts, and moves with them from ZooKeeper to KRaft.
  *
  * <p>Each entry denies something to a principal that does not exist, {@code
- * User:groundwork-record:KIND:USER}. The kind {@code granted} has the resource and the operation of
- * the ACL that it stands for. The other kinds share one transactional id.
+ * User:groundwork-record:KIND:USER}. The kinds {@code granted} and {@code denied} have the resource
+ * and the operation of the ACL that they stand for. The other kinds share one transactional id.
  */
 final class AccountRecord {
   private static final String PREFIX = "User:groundwork-record:";
   private static final String FORMAT = "format";
   private static final String GRANTED = "granted";
+  private static final String DENIED = "denied";
   private static final String PASSWORD = "password";
   private static final String SUBJECT = "subject-";
   private static final String OLDER = "older";
@@ -69,9 +71,13 @@ final class AccountRecord {
         && binding.entry().permissionType() == AclPermissionType.DENY;
   }
 
-  /** Returns the entry that says that Groundwork has granted an ACL of this user. */
+  /** Returns the entry that says that Groundwork has created an ACL of this user. */
   static AclBinding granted(String user, AclBinding acl) {
-    return entry(acl.pattern(), acl.entry().operation(), GRANTED, user);
+    return entry(acl.pattern(), acl.entry().operation(), kind(acl.entry().permissionType()), user);
+  }
+
+  private static String kind(AclPermissionType permission) {
+    return permission == AclPermissionType.DENY ? DENIED : GRANTED;
   }
 
   /** Returns the entry that says that Groundwork has set a user's password. */
@@ -127,9 +133,13 @@ final class AccountRecord {
         .toList();
   }
 
-  /** Returns the ACLs that the entries of the kind {@code granted} stand for. */
+  /** Returns the ACLs that the entries of the kinds {@code granted} and {@code denied} stand for. */
   List<AclBinding> grantedAcls() {
-    String kind = PREFIX + GRANTED + ":";
+    return Stream.of(AclPermissionType.ALLOW, AclPermissionType.DENY).flatMap(this::acls).toList();
+  }
+
+  private Stream<AclBinding> acls(AclPermissionType permission) {
+    String kind = PREFIX + kind(permission) + ":";
     return entries.stream()
         .filter(each -> each.entry().principal().startsWith(kind))
         .map(each ->
@@ -139,8 +149,7 @@ final class AccountRecord {
                     AclBindings.USER + each.entry().principal().substring(kind.length()),
                     AclBindings.ANY,
                     each.entry().operation(),
-                    AclPermissionType.ALLOW)))
-        .toList();
+                    permission)));
   }
 
   Set<String> users() {

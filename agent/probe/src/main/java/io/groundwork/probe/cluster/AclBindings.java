@@ -29,7 +29,7 @@ final class AclBindings {
             USER + right.user(),
             ANY,
             AclOperation.valueOf(right.operation()),
-            AclPermissionType.ALLOW));
+            right.isDenied() ? AclPermissionType.DENY : AclPermissionType.ALLOW));
   }
 
   static AclBinding of(BackupAnswer.Acl acl) {

@@ -193,6 +193,31 @@ class EarlierUsersTest {
   }
 
   @Test
+  void aDenialIsRecordedAndLeavesWithTheInventory() throws Exception {
+    String denial = "ops may ALL topic secret-*, denied";
+    String byHand = "ops may READ topic private, denied";
+    cluster.install(keeping(ADMIN, denial));
+    cluster.grant(byHand);
+
+    assertThat(cluster.rights()).containsExactlyInAnyOrder(ADMIN, denial, byHand);
+    assertThat(new AccountRecord(cluster.all()).grantedAcls())
+        .map(AclBindings::describe)
+        .containsExactly(ADMIN, denial);
+    cluster.install(keeping(ADMIN));
+    assertThat(cluster.rights()).containsExactlyInAnyOrder(ADMIN, byHand);
+  }
+
+  @Test
+  void aDenialInFormatOneIsRead() throws Exception {
+    try (InputStream in = getClass().getResourceAsStream("/acl-record-1/denied.txt")) {
+      new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(this::store);
+    }
+
+    assertThat(cluster.review(keeping()).takenAway())
+        .containsExactly("ANONYMOUS may ALL topic groundwork-connect-*, denied");
+  }
+
+  @Test
   void aNewerFormatIsNamedAndNotRead() {
     store(
         "TRANSACTIONAL_ID groundwork-record LITERAL User:groundwork-record:format:2 * DESCRIBE DENY");

@@ -67,7 +67,7 @@ record AclPlan(
     return new AclPlan(
         saved,
         present,
-        ClusterAccounts.acls(inventory),
+        ClusterAccounts.acls(hosts),
         InstalledCluster.of(hosts).isInventoryCurrent(),
         removesOthers);
   }
@@ -110,10 +110,9 @@ record AclPlan(
   private boolean isListed(String user, Acl acl) {
     boolean isPrefix = acl.patternType().equals("PREFIXED");
     boolean isLiteralStar = !isPrefix && acl.name().length() > 1 && acl.name().endsWith("*");
-    KafkaAcl right =
-        new KafkaAcl(user, acl.operation(), acl.resourceType(), acl.name() + (isPrefix ? "*" : ""));
-    return !acl.isDeny()
-        && !isLiteralStar
+    String name = acl.name() + (isPrefix ? "*" : "");
+    KafkaAcl right = new KafkaAcl(user, acl.operation(), acl.resourceType(), name, acl.isDeny());
+    return !isLiteralStar
         && acl.host().equals("*")
         && listed.getOrDefault(user, List.of()).contains(right);
   }

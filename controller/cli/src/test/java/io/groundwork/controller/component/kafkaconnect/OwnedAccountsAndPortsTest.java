@@ -6,6 +6,7 @@ import static io.groundwork.controller.component.kafkaconnect.InstalledConnect.S
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.ConnectorState.State;
+import io.groundwork.agent.query.KafkaAcl;
 import io.groundwork.agent.query.MirrorQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Service;
@@ -168,6 +169,65 @@ class OwnedAccountsAndPortsTest {
 
     cluster.hosts.set(SECURITY + "/encryption", "both");
     assertThat(cluster.reviewBrokers()).isEmpty();
+  }
+
+  private void wantBoth() {
+    cluster.workers.encrypt(folder);
+    cluster.hosts.set(SECURITY + "/encryption", "both");
+  }
+
+  private List<String> deniedWithoutLogin() {
+    return cluster.hosts.resources("kafka", "node1").stream()
+        .filter(KafkaAccounts.class::isInstance)
+        .flatMap(each -> ((KafkaAccounts) each).rights().stream())
+        .map(KafkaAcl::parse)
+        .filter(acl -> acl.isDenied() && !acl.name().startsWith("__"))
+        .map(acl -> acl.operation() + " " + acl.name())
+        .toList();
+  }
+
+  @Test
+  void clientsWithoutALoginLoseConnectsTopicsOnceTheWorkersLogIn() {
+    cluster.mirror("topics: [orders], groups: []");
+    cluster.install();
+    wantBoth();
+    assertThat(cluster.reviewBrokers(Worker.NAME)).isEmpty();
+    assertThat(deniedWithoutLogin()).isEmpty();
+
+    cluster.install();
+    assertThat(deniedWithoutLogin())
+        .containsExactly(
+            "ALL groundwork-connect-*",
+            "ALL groundwork-connect",
+            "ALL groundwork-mirrors.internal",
+            "ALL mm2-offset-syncs.prod.internal",
+            "ALL prod.checkpoints.internal");
+  }
+
+  @Test
+  void workersThatWouldGetNoLoginNeedTheirRoleBeforeTheLimit() {
+    cluster.install();
+    wantBoth();
+    cluster.dropRole();
+    assertThat(cluster.reviewBrokers())
+        .hasSize(2)
+        .allMatch(each -> each.contains("without a login") && each.contains("the role"));
+
+    cluster.dropHosts();
+    assertThat(cluster.reviewBrokers()).singleElement().asString().contains("without a login");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node1:9092, false", "node1:9094, true"})
+  void aSchemaHistoryIsProtectedOnceItsClientLogsIn(String servers, boolean isProtected) {
+    String history = CONNECTORS + "/shop/properties/schema.history.internal.kafka.";
+    cluster.hosts.set(CONNECTORS + "/shop", "{class: MySql}");
+    cluster.hosts.set(history + "topic", "schemas").set(history + "bootstrap.servers", servers);
+    wantBoth();
+    cluster.install();
+
+    assertThat(deniedWithoutLogin().contains("WRITE schemas")).isEqualTo(isProtected);
+    assertThat(deniedWithoutLogin()).doesNotContain("READ schemas", "ALL schemas");
   }
 
   @Test

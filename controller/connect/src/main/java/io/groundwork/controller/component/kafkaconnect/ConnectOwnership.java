@@ -228,7 +228,7 @@ record ConnectOwnership(PlanContext planContext) {
         servers.add(new ServiceAddress(broker.host().address(), started.port()));
       }
     }
-    return new Connection(servers, connect(), null);
+    return new Connection(servers, connect(), null).ofWorker();
   }
 
   private KafkaOwnership ofWorkers() {
@@ -251,7 +251,8 @@ record ConnectOwnership(PlanContext planContext) {
             hasRole
                 ? "Run the command without --only and --limit, or include kafka-connect and all its hosts."
                 : "Give this host the role kafka-connect again, or run 'systemctl disable --now kafka-connect' there.");
-    return new Connection(worker.servers(), owner, hasRole ? new Service(Worker.NAME, host) : null);
+    return new Connection(worker.servers(), owner, hasRole ? new Service(Worker.NAME, host) : null)
+        .ofWorker();
   }
 
   private KafkaOwnership ofMirror(String name, List<String> copies) {

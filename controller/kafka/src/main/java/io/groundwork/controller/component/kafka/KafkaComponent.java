@@ -28,12 +28,12 @@ import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.kafka.accounts.AccountStages;
-import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
 import io.groundwork.controller.component.kafka.broker.KafkaMemberRecovery;
 import io.groundwork.controller.component.kafka.broker.KafkaPhases;
 import io.groundwork.controller.component.kafka.broker.KafkaPreflight;
 import io.groundwork.controller.component.kafka.broker.KafkaValidation;
+import io.groundwork.controller.component.kafka.broker.ListenerValidation;
 import io.groundwork.controller.component.kafka.broker.LogDirectoryCheck;
 import io.groundwork.controller.component.kafka.checklist.KafkaChecklist;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -161,7 +161,7 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   @Override
   public void preflightConditions(
       PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
-    UnencryptedClients.check(planContext, conditions, findings);
+    ListenerValidation.checkClients(planContext, conditions, findings);
     ClusterLogins.of(planContext).ifPresent(logins -> logins.checkClients(conditions, findings));
     for (Host host : planContext.hostsWith(Broker.NAME)) {
       Condition condition = conditions.get(host.name());

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.kafka.accounts.ClusterAccounts;
 import io.groundwork.controller.component.kafka.broker.KafkaPhases;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
@@ -26,11 +27,23 @@ public final class KafkaTransitions {
   /** Returns the steps in their order; none if the cluster can change directly. */
   static List<Stage> steps(PlanContext planContext) {
     List<Stage> steps = new ArrayList<>();
-    KafkaListeners.of(planContext)
-        .steps()
-        .forEach(listeners -> steps.add(encryption(planContext, listeners)));
-    ZooKeeperMigration.of(planContext).ifPresent(migration -> steps.addAll(migration.steps()));
+    List<Stage> migration =
+        ZooKeeperMigration.of(planContext).map(ZooKeeperMigration::steps).orElse(List.of());
+    for (KafkaListeners listeners : KafkaListeners.of(planContext).steps()) {
+      steps.add(
+          migration.isEmpty() || listeners.present() != listeners.wanted()
+              ? encryption(planContext, listeners)
+              : onlyAcls(planContext, listeners));
+    }
+    steps.addAll(migration);
     return steps;
+  }
+
+  /** Members get their files in the order of the migration, whose restarts bring the limit. */
+  private static Stage onlyAcls(PlanContext planContext, KafkaListeners listeners) {
+    Brokers brokers = Brokers.of(planContext).orElseThrow();
+    return Stage.transition(
+        listeners.describe(), List.of(new ClusterAccounts(planContext, brokers).anonymousPhase()));
   }
 
   private static Stage encryption(PlanContext planContext, KafkaListeners listeners) {

@@ -7,14 +7,14 @@ public enum AnonymousRights {
   /** They are super users. Members need that as long as one of them connects without TLS. */
   ALL,
 
-  /** Their ACLs decide. */
+  /** Their ACLs decide: those of security.anonymous, or else the default ones. */
   LISTED;
 
   public static final String SUPER_USERS = "super.users";
 
   /** Returns what the inventory asks for. */
   public static AnonymousRights of(Inventory inventory) {
-    return AnonymousSettings.of(inventory).isPresent() ? LISTED : ALL;
+    return SecuritySettings.wanted(inventory) == EncryptionStage.PREFERRED ? LISTED : ALL;
   }
 
   /** Returns the value of {@link #SUPER_USERS}. */

@@ -32,7 +32,7 @@ public record AnonymousSettings(
 
   static final String LIVE = "ACLs change in the running cluster.";
 
-  /** Returns the rights that are in force for an inventory; empty if no ACL decides them. */
+  /** Returns the rights that an inventory with encryption: both states; empty without them. */
   public static Optional<UserSettings> of(Inventory inventory) {
     return inventory.with(SecuritySettings.NAME).stream()
         .findFirst()

@@ -30,7 +30,7 @@ public final class SecurityChecklist implements Checklist {
   public static final Check ANONYMOUS_CLIENTS =
       Check.of(
           "anonymous-clients",
-          "`security.anonymous` would deny workers that have no login yet. Warning: the limit ends, or `allow.everyone.if.no.acl.found` weakens it");
+          "the [limit for clients without a login](docs/guides/security.md#limit-clients-without-a-login) would deny workers that get no login first, or users that rely on `allow.everyone.if.no.acl.found`. Warning: that property weakens `security.anonymous`");
   public static final Check AUTHORITY =
       Check.of(
               "authority",
@@ -95,7 +95,7 @@ public final class SecurityChecklist implements Checklist {
   public static final Check UNENCRYPTED_CLIENTS =
       Check.of(
               "unencrypted-clients",
-              "clients still use the unencrypted port that `encryption: required` would close")
+              "clients still use a plaintext port that would close: Kafka's with `encryption: required`, ZooKeeper's also with `both`")
           .acceptableWith("kafka");
   public static final Check USER_UNLISTED =
       Check.of(

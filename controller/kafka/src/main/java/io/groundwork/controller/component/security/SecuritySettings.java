@@ -19,7 +19,7 @@ public record SecuritySettings(
     @Setting(
             doc =
                 "required: connections use TLS, and clients need an account. both: clients can"
-                    + " also connect as before, until all have moved. none: no TLS.",
+                    + " also use their topics without a login, until all have moved. none: no TLS.",
             required = true)
         @OnChange(
             value = DEPENDS,
@@ -122,10 +122,10 @@ public record SecuritySettings(
         Map<String, UserSettings> users,
     @Setting(
             doc =
-                "ACLs of clients without a login, for encryption: both; {} allows them nothing. Default: they may do anything.")
+                "ACLs of clients without a login, for encryption: both; {} allows them nothing. Default: all topics, groups and transactions, except the internal ones of Kafka and Connect.")
         @OnChange(
-            value = DEPENDS,
-            note = "Added or removed: controllers and brokers restart.",
+            value = NO_RESTART,
+            note = "ACLs change in the running cluster.",
             see = "docs/guides/security.md#limit-clients-without-a-login")
         @Nullable AnonymousSettings anonymous,
     @Setting(doc = "Limits on each broker for every user who has none of its own.")

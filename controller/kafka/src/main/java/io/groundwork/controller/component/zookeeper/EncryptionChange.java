@@ -4,6 +4,8 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.security.EncryptionStage;
+import io.groundwork.controller.component.security.UnencryptedClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,20 @@ record EncryptionChange(PlanContext planContext, Ensemble ensemble, ZooKeeperLis
     return steps;
   }
 
+  /** Names the other clients of the plaintext port, if the run closes it. */
+  void checkClients(UnencryptedClients clients, Findings findings) {
+    if (listeners.present().isPlain() && !listeners.wanted().isPlain()) {
+      for (Member member : ensemble.reachable()) {
+        Integer started = RunningMember.of(planContext.facts(member.host())).clientPort(false);
+        clients.check(
+            member.host(),
+            started == null ? member.settings().clientPort() : started,
+            "Stop them, or give them another ensemble: this one will admit only the inventory's hosts.",
+            findings);
+      }
+    }
+  }
+
   /** Reports errors if the inventory changes something else that needs steps of its own. */
   void check(Findings findings) {
     if (listeners.present() == listeners.wanted()) {
@@ -56,7 +72,9 @@ record EncryptionChange(PlanContext planContext, Ensemble ensemble, ZooKeeperLis
       check.error(
           "the inventory changes both the encryption and the members of ZooKeeper",
           "each takes several steps, in which the members must agree about the other",
-          "Change the members first, with components.security.encryption as it was.");
+          listeners.present() == EncryptionStage.PREFERRED && listeners.wanted().isEncrypted()
+              ? "Run install with the former members first, which closes ZooKeeper's plaintext port."
+              : "Change the members first, with components.security.encryption as it was.");
     } else if (MembershipMode.running(planContext, ensemble).stream()
         .anyMatch(mode -> mode != MembershipMode.PLAIN)) {
       check.error(

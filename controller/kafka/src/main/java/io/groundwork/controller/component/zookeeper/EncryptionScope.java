@@ -83,6 +83,6 @@ public record EncryptionScope(PlanContext planContext, BiPredicate<String, Strin
             ZooKeeperChecklist.ZOOKEEPER_ENCRYPTION,
             seen,
             "the inventory changes security.encryption, and this run changes only one side of that connection",
-            "Run install without --only and --limit. To change ZooKeeper first, set security.encryption: both."));
+            "Run install without --only and --limit."));
   }
 }

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.zookeeper;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.Facts;
@@ -24,6 +25,8 @@ import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.metrics.MetricsSettings;
+import io.groundwork.controller.component.security.SecurityChecklist;
+import io.groundwork.controller.component.security.UnencryptedClients;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.UnitSandbox;
@@ -33,6 +36,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -107,7 +111,7 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
         .heap(ZooKeeper.settings(host).heap().bytes())
         .properties(ZooKeeper.settings(host).properties())
         .options(ZooKeeper.settings(host).jvmOptions())
-        .waivers(List.of(DiskChecklist.DATA_PLACE))
+        .waivers(List.of(DiskChecklist.DATA_PLACE, SecurityChecklist.UNENCRYPTED_CLIENTS))
         .ports(ports(inventory, host))
         .request(ServerLists.requests())
         .request(ZooKeeperListeners.requests())
@@ -168,6 +172,15 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
           EncryptionChange.of(planContext, ensemble).check(findings);
           new MemberAddressChange(planContext, ensemble).check(findings);
         });
+  }
+
+  @Override
+  public void preflightConditions(
+      PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
+    Ensemble.of(planContext)
+        .map(ensemble -> EncryptionChange.of(planContext, ensemble))
+        .ifPresent(change ->
+            change.checkClients(new UnencryptedClients(planContext, conditions), findings));
   }
 
   @Override

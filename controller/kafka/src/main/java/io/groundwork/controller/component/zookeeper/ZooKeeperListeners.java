@@ -14,6 +14,7 @@ import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -53,9 +54,20 @@ public record ZooKeeperListeners(
       new FileLines(CONFIGURATION, ENCRYPTED_QUORUM + "=true");
   private static final FileLines IS_PLAIN = new FileLines(CONFIGURATION, "clientPort=");
 
+  /**
+   * Returns the stage that the inventory asks for. ZooKeeper stores Kafka's ACLs and passwords, so
+   * its plaintext port closes as soon as the brokers have left it, also with encryption: both.
+   */
+  public static EncryptionStage wantedBy(Inventory inventory) {
+    EncryptionStage stage = SecuritySettings.wanted(inventory);
+    return stage.isPreferred() && !inventory.with("kafka").isEmpty()
+        ? EncryptionStage.REQUIRED
+        : stage;
+  }
+
   /** Returns the listeners of an ensemble, as its inventory and its running members say. */
   public static ZooKeeperListeners of(PlanContext planContext) {
-    EncryptionStage wanted = SecuritySettings.wanted(planContext.inventory());
+    EncryptionStage wanted = wantedBy(planContext.inventory());
     Set<EncryptionStage> members = EnumSet.noneOf(EncryptionStage.class);
     for (Host host : planContext.inventory().with(ZooKeeper.NAME)) {
       EncryptionStage stage = stage(planContext.facts().getOrDefault(host.name(), Facts.NONE));

@@ -88,7 +88,7 @@ final class ZooKeeperValidation {
     settings.check(h -> unprotected(of(h), inventory), "unprotected");
     settings.check(h -> dynamic(of(h), inventory), "dynamic_reconfig");
     settings.check(h -> id(of(h)), "id");
-    EncryptionStage stage = SecuritySettings.wanted(inventory);
+    EncryptionStage stage = ZooKeeperListeners.wantedBy(inventory);
     ZooKeeperListeners listeners = new ZooKeeperListeners(stage, stage, Map.of());
     Function<Host, Map<String, String>> generated =
         h -> h.has(SecuritySettings.NAME) ? listeners.lines(h) : Map.of();

@@ -11,7 +11,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.Stage;
-import io.groundwork.controller.component.kafka.accounts.UnencryptedClients;
+import io.groundwork.controller.component.kafka.broker.ListenerValidation;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.controller.ActiveController;
 import io.groundwork.controller.component.shared.installed.ClusterRecord;
@@ -142,7 +142,9 @@ class EncryptionSwitchTest {
     cluster.set("/components/security/encryption", "none");
     assertThat(steps(cluster))
         .extracting(Stage::text)
-        .containsExactly("members no longer use TLS connections among themselves");
+        .containsExactly(
+            "clients without a login become super users, as members without TLS must be",
+            "members no longer use TLS connections among themselves");
   }
 
   @Test
@@ -227,7 +229,7 @@ class EncryptionSwitchTest {
             .build();
     Findings findings = new Findings();
 
-    UnencryptedClients.check(cluster.planContext(), Map.of("node1", seen), findings);
+    ListenerValidation.checkClients(cluster.planContext(), Map.of("node1", seen), findings);
 
     assertThat(FindingText.errors(findings.all()))
         .map(Finding::seen)

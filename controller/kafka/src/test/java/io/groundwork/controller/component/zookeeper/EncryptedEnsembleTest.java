@@ -2,6 +2,7 @@ package io.groundwork.controller.component.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
@@ -10,6 +11,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Event.Finding;
@@ -256,16 +258,55 @@ class EncryptedEnsembleTest {
   }
 
   @Test
-  void zooKeeperCanOpenBothPortsFirst() {
+  void withBothThePlaintextPortClosesAfterTheBrokersHaveLeftIt() {
     runningUnencrypted();
     brokersUse(2181);
     encryption("both");
-    assertThat(splitRun("zookeeper")).isEmpty();
 
-    running("PLAINTEXT://10.77.0.11:9092", OWN_KEY, "sslQuorum=true", "clientPort=2181");
-    encryption("required");
-    assertThat(splitRun("kafka")).isEmpty();
-    assertThat(splitRun("zookeeper")).hasSize(1);
+    assertThat(steps("zookeeper"))
+        .hasSize(2)
+        .allMatch(step -> content(step, CFG).contains("clientPort=2181\n"));
+    assertThat(content(steps("kafka-controller").getLast(), "/etc/kafka/server.properties"))
+        .contains("10.77.0.13:2182/kafka");
+    assertThat(zooCfg()).contains("portUnification=false\n").doesNotContain("clientPort=2181");
+    assertThat(splitRun("zookeeper")).singleElement().asString().contains("close the port");
+  }
+
+  @Test
+  void anEnsembleWithoutBrokersKeepsBothPorts() {
+    encryption("both");
+    cluster.remove("/components/kafka");
+    for (String host : cluster.hosts()) {
+      cluster.set("/hosts/" + host + "/roles", "[zookeeper]").remove("/hosts/" + host + "/kafka");
+    }
+
+    assertThat(zooCfg()).contains("clientPort=2181\n", "secureClientPort=2182\n");
+  }
+
+  private List<Finding> otherClients() {
+    Condition seen =
+        new ConditionBuilder("node1", "10.77.0.11", Map.of())
+            .client(2181, "10.77.0.12", 1)
+            .client(2181, "10.9.0.7", 2)
+            .build();
+    Findings findings = new Findings();
+    PlanContextBuilder.component("zookeeper")
+        .preflightConditions(cluster.planContext(), Map.of("node1", seen), findings);
+    return FindingText.errors(findings.all());
+  }
+
+  @Test
+  void otherClientsOfThePlaintextPortMustBeAccepted() {
+    running("CERTIFICATE://10.77.0.11:9095", OWN_KEY, "sslQuorum=true", "clientPort=2181");
+    encryption("both");
+    assertThat(otherClients())
+        .map(Finding::seen)
+        .containsExactly("clients still use port 2181 without TLS: 10.9.0.7 (2)");
+
+    cluster.set("/hosts/node1/roles", "[zookeeper]").remove("/hosts/node1/kafka");
+    cluster.set("/hosts/node1/accept", "[unencrypted-clients]");
+    assertThat(otherClients()).isEmpty();
+    assertThat(cluster.validate().messages()).noneMatch(each -> each.contains("accept"));
   }
 
   @Test

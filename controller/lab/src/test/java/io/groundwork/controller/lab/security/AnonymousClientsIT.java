@@ -37,7 +37,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -109,7 +108,7 @@ class AnonymousClientsIT {
   }
 
   @Test
-  void withZooKeeperWorkersGetTheirLoginFirstAndTheLimitCanBeLifted() throws Exception {
+  void statedRightsWaitUntilWorkersHaveTheirLoginAndReplaceTheDefault() throws Exception {
     HostsYaml inventory =
         ConnectWorkers.withOneBroker(lab.inventory())
             .remove("/hosts/node3")
@@ -134,13 +133,8 @@ class AnonymousClientsIT {
     assertIsLimited();
     assertOnlyTheMonitorDescribesTheCluster(inventory);
 
-    assertThat(run(inventory.remove(ANONYMOUS), "install").expectExit(0).out())
-        .contains("will be able to do anything again");
-    assertThat(topics()).contains(LabState.TOPIC);
-    try (Admin anybody = withoutLogin()) {
-      assertThat(anybody.describeAcls(AclBindingFilter.ANY).values().get())
-          .noneMatch(acl -> acl.entry().principal().contains("ANONYMOUS"));
-    }
+    run(inventory.remove(ANONYMOUS), "install").expectExit(0);
+    assertThat(topics()).contains(LabState.TOPIC).noneMatch(each -> each.contains("connect"));
     assertThat(UnitHistory.processes(lab, ConnectWorkers.UNIT, List.of("node2"))).isEqualTo(worker);
   }
 

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * changes ACLs. So the ACLs of an earlier user of that name are removed first.
  *
  * <p>The record of what Groundwork has granted is brought up to date last, unless that phase has
- * done so. A record that is missing is no drift: the cluster is as the inventory says.
+ * done so. A record that is missing is no drift: the cluster is as the inventory says. The same
+ * step adds the {@link DefaultAnonymousAcls} that had to wait until the workers log in.
  */
 public final class AccountStages implements LiveStages {
   private static final int ACL_MILLIS = 60_000;
@@ -143,8 +144,8 @@ public final class AccountStages implements LiveStages {
   }
 
   private List<Stage> followUp(PlanContext present) {
-    if (Brokers.of(present).filter(this::isInScope).isEmpty()
-        || (before != null && before.accounts().review().isRecorded())) {
+    Brokers brokers = Brokers.of(present).filter(this::isInScope).orElse(null);
+    if (brokers == null || (before != null && isRecorded(before, present, brokers))) {
       return List.of();
     }
     try {
@@ -161,6 +162,12 @@ public final class AccountStages implements LiveStages {
           String.valueOf(e.getMessage()),
           "Run 'groundwork install' again.");
     }
+  }
+
+  private static boolean isRecorded(Reading earlier, PlanContext present, Brokers brokers) {
+    List<String> rights = new ClusterAccounts(present, brokers).resource().rights();
+    return earlier.accounts().review().isRecorded()
+        && earlier.accounts().wanted().rights().equals(rights);
   }
 
   private List<Stage> clearing(Reading reading) {

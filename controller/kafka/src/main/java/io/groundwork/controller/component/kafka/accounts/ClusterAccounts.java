@@ -13,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
+import io.groundwork.controller.component.security.AnonymousRights;
 import io.groundwork.controller.component.security.AnonymousSettings;
 import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -39,12 +40,14 @@ public final class ClusterAccounts {
   private static final String ANY = "*";
   private static final int DIGEST_LENGTH = 16;
 
+  private final PlanContext planContext;
   private final Inventory inventory;
   private final Credentials credentials;
   private final Brokers brokers;
   private final SecuritySettings settings;
 
   public ClusterAccounts(PlanContext planContext, Brokers brokers) {
+    this.planContext = planContext;
     this.inventory = planContext.inventory();
     this.credentials = Credentials.of(planContext);
     this.brokers = brokers;
@@ -75,6 +78,12 @@ public final class ClusterAccounts {
           .forEach(each -> gates.add(new MechanismWorks(brokers, each, accounts, user)));
     }
     return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), resources)).withGates(gates);
+  }
+
+  /** Returns a phase that only adds the ACLs of clients without a login. */
+  public Phase anonymousPhase() {
+    Resource acls = resource().adding(AnonymousSettings.USER::equals);
+    return new Phase(Broker.NAME, "Accounts", Map.of(host().name(), List.of(acls)));
   }
 
   /**
@@ -122,7 +131,7 @@ public final class ClusterAccounts {
           }
           acls.addAll(acls(user.principal(name), user));
         });
-    acls.addAll(ofAnonymous(inventory));
+    acls.addAll(ofAnonymous(planContext));
     return new KafkaAccounts(
         Broker.UNIT,
         brokers.servers(),
@@ -158,7 +167,8 @@ public final class ClusterAccounts {
   }
 
   /** Returns the ACLs that the inventory gives all users and services, by their principals. */
-  public static Map<String, List<KafkaAcl>> acls(Inventory inventory) {
+  public static Map<String, List<KafkaAcl>> acls(PlanContext planContext) {
+    Inventory inventory = planContext.inventory();
     Map<String, List<KafkaAcl>> acls = new TreeMap<>();
     inventory.with(SecuritySettings.NAME).stream()
         .limit(1)
@@ -168,16 +178,20 @@ public final class ClusterAccounts {
           String principal = user.getValue().principal(user.getKey());
           acls.put(principal, acls(principal, user.getValue()));
         });
-    AnonymousSettings.of(inventory)
-        .ifPresent(rights -> acls.put(AnonymousSettings.USER, ofAnonymous(inventory)));
+    if (AnonymousRights.of(inventory) == AnonymousRights.LISTED) {
+      acls.put(AnonymousSettings.USER, ofAnonymous(planContext));
+    }
     return acls;
   }
 
   /** Returns the ACLs that the inventory gives clients without a login. */
-  private static List<KafkaAcl> ofAnonymous(Inventory inventory) {
-    return AnonymousSettings.of(inventory)
+  private static List<KafkaAcl> ofAnonymous(PlanContext planContext) {
+    if (AnonymousRights.of(planContext.inventory()) != AnonymousRights.LISTED) {
+      return List.of();
+    }
+    return AnonymousSettings.of(planContext.inventory())
         .map(rights -> acls(AnonymousSettings.USER, rights))
-        .orElse(List.of());
+        .orElseGet(() -> new DefaultAnonymousAcls(planContext).all());
   }
 
   /** Returns the ACLs that the inventory gives a user. */

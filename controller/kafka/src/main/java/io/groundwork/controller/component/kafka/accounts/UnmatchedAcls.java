@@ -73,7 +73,7 @@ public final class UnmatchedAcls {
         accounts.rights().stream()
             .filter(drift::has)
             .map(KafkaAcl::parse)
-            .filter(right -> right.type().equals("TOPIC"))
+            .filter(right -> right.type().equals("TOPIC") && !right.isDenied())
             .filter(right -> !accounts.rights().contains(creation(right).text()))
             .filter(right -> !isCreatedBy(services, right, accounts))
             .forEach(rights::add);

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.broker;
 
+import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
@@ -16,13 +17,15 @@ import io.groundwork.controller.component.kafka.cluster.ListenerSettings;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.cluster.PlainPorts;
+import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.process.AdvertisedNames;
-import io.groundwork.controller.component.security.AnonymousRights;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.security.ServiceAccounts;
+import io.groundwork.controller.component.security.UnencryptedClients;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
+import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.component.shared.setting.PortConflict;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -49,7 +52,6 @@ public final class ListenerValidation {
     settings.check(host -> KeptListeners.of(host).isEmpty() ? clash(host) : null, "port");
     settings.check(host -> check(inventory, host), "listeners");
     settings.check(ListenerValidation::everyAddress, "listeners");
-    settings.check(host -> superUsers(inventory, host), "listeners");
     checkAdvertisedPorts(inventory, settings);
     KeptListenerValidation.check(inventory, settings);
   }
@@ -92,24 +94,6 @@ public final class ListenerValidation {
       }
     }
     return null;
-  }
-
-  private static @Nullable Violation superUsers(Inventory inventory, Host host) {
-    List<String> open =
-        Broker.settings(host).listeners().entrySet().stream()
-            .filter(each -> each.getValue().login() == ClientLogin.NONE)
-            .map(Map.Entry::getKey)
-            .sorted()
-            .toList();
-    return open.isEmpty()
-            || SecuritySettings.wanted(inventory) != EncryptionStage.PREFERRED
-            || AnonymousRights.of(inventory) == AnonymousRights.LISTED
-        ? null
-        : Violation.warning(
-            "everybody who reaches "
-                + String.join(", ", open)
-                + " is a super user, whom no ACL limits",
-            "list the rights of clients without a login under security.anonymous, or require a login");
   }
 
   private static @Nullable Violation clash(Host host) {
@@ -211,6 +195,24 @@ public final class ListenerValidation {
     return kept.bound().stream()
         .map(each -> new PlannedPort(each.port(), "listener " + each.name(), each.on("").host()))
         .toList();
+  }
+
+  /** Names the clients of the plaintext port, if the run closes it. */
+  public static void checkClients(
+      PlanContext planContext, Map<String, Condition> conditions, Findings findings) {
+    KafkaListeners listeners = KafkaListeners.of(planContext);
+    if (listeners.present().isPlain() && !listeners.wanted().isPlain()) {
+      UnencryptedClients clients = new UnencryptedClients(planContext, conditions);
+      for (Host host : planContext.hostsWith(Broker.NAME)) {
+        ServiceAddress started =
+            RunningProcess.ofBroker(planContext.facts(host)).listeners().get("PLAINTEXT");
+        clients.check(
+            host,
+            started == null ? Broker.settings(host).port() : started.port(),
+            "Give them an account first: 'groundwork client USER' writes what they need.",
+            findings);
+      }
+    }
   }
 
   /** Checks that the host has an address in each network, and that the ports are free. */

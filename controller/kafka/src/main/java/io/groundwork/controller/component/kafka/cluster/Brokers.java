@@ -6,6 +6,7 @@ import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import io.groundwork.inventory.Host;
@@ -261,6 +262,11 @@ public record Brokers(
         byListener
             .computeIfAbsent(" (SASL/SCRAM)", name -> new ArrayList<>())
             .add(IpAddresses.endpoint(broker.host().address(), port));
+        if (broker.listeners().present() == EncryptionStage.PREFERRED) {
+          byListener
+              .computeIfAbsent(" (plaintext, without a login)", name -> new ArrayList<>())
+              .add(IpAddresses.endpoint(broker.host().address(), broker.settings().port()));
+        }
       }
     }
     return byListener.entrySet().stream()

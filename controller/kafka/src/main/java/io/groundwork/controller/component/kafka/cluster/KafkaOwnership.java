@@ -62,15 +62,24 @@ public record KafkaOwnership(
    *
    * @param service null if no run gives it other addresses
    * @param isSecret whether messages must not show the addresses
+   * @param isWorker whether it is that of a worker, not of a connector's own client
    */
   public record Connection(
-      List<ServiceAddress> servers, Owner owner, @Nullable Service service, boolean isSecret) {
+      List<ServiceAddress> servers,
+      Owner owner,
+      @Nullable Service service,
+      boolean isSecret,
+      boolean isWorker) {
     public Connection(List<ServiceAddress> servers, Owner owner, @Nullable Service service) {
-      this(servers, owner, service, false);
+      this(servers, owner, service, false, false);
+    }
+
+    public Connection ofWorker() {
+      return new Connection(servers, owner, service, isSecret, true);
     }
 
     public Connection secret() {
-      return new Connection(servers, owner, service, true);
+      return new Connection(servers, owner, service, true, isWorker);
     }
 
     /** Says who connects to where. */

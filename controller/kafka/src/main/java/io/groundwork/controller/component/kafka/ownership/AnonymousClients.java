@@ -8,7 +8,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership;
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership.Connection;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
-import io.groundwork.controller.component.security.AnonymousRights;
+import io.groundwork.controller.component.security.AnonymousSettings;
 import io.groundwork.controller.component.security.SecurityChecklist;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.report.Event.Finding;
@@ -19,14 +19,15 @@ public record AnonymousClients(PlanContext planContext, Brokers brokers) {
 
   public void check(Findings findings) {
     KafkaListeners listeners = brokers.all().get(0).listeners();
-    if (listeners.beginsToLimit()) {
-      KafkaOwnership.known(planContext).connections().stream()
-          .filter(each -> each.servers().stream().anyMatch(this::isPlain))
-          .map(AnonymousClients::refusal)
-          .forEach(findings::add);
-    }
-    if (listeners.wantedRights() == AnonymousRights.LISTED) {
-      if (brokers.all().stream().anyMatch(AnonymousClients::allowsEveryone)) {
+    boolean allowsEveryone = brokers.all().stream().anyMatch(AnonymousClients::allowsEveryone);
+    if (AnonymousSettings.of(planContext.inventory()).isPresent()) {
+      if (listeners.beginsToLimit()) {
+        KafkaOwnership.known(planContext).connections().stream()
+            .filter(each -> isPlain(each, brokers))
+            .map(AnonymousClients::refusal)
+            .forEach(findings::add);
+      }
+      if (allowsEveryone) {
         findings.add(
             Finding.warning(
                 null,
@@ -35,15 +36,14 @@ public record AnonymousClients(PlanContext planContext, Brokers brokers) {
                 ALLOW_EVERYONE + " opens all other topics and groups to everybody",
                 "Delete this line from kafka.properties."));
       }
-    } else if (listeners.presentRights() == AnonymousRights.LISTED
-        && listeners.wanted().isPlain()) {
+    } else if (allowsEveryone && listeners.beginsToLimit()) {
       findings.add(
-          Finding.warning(
+          Finding.error(
               null,
               SecurityChecklist.ANONYMOUS_CLIENTS,
-              "clients without a login will be able to do anything again",
-              "the brokers limit them, but the inventory has no security.anonymous",
-              "To keep them limited, restore it."));
+              "users would lose what " + ALLOW_EVERYONE + " allows them",
+              "clients without a login get an ACL for all topics and groups, so none is without an ACL",
+              "List each user's rights under security.users, and delete this line from kafka.properties."));
     }
   }
 
@@ -52,7 +52,12 @@ public record AnonymousClients(PlanContext planContext, Brokers brokers) {
         broker.settings().properties().getOrDefault(ALLOW_EVERYONE, "").strip());
   }
 
-  private boolean isPlain(ServiceAddress server) {
+  /** Checks whether a service connects to the port at which a broker needs no login. */
+  public static boolean isPlain(Connection connection, Brokers brokers) {
+    return connection.servers().stream().anyMatch(server -> isPlain(server, brokers));
+  }
+
+  private static boolean isPlain(ServiceAddress server, Brokers brokers) {
     return brokers.reachable().stream()
         .filter(broker -> ClosingPorts.leadsTo(server, broker))
         .map(broker -> broker.process().listeners().get(KeptListeners.PLAINTEXT))

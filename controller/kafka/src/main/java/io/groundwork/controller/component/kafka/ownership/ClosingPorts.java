@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaOwnership.Connectio
 import io.groundwork.controller.component.kafka.cluster.KafkaOwnership.Service;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.security.EncryptionStage;
+import io.groundwork.controller.component.security.SecurityChecklist;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.service.ServiceAddress;
 import io.groundwork.controller.report.Event.Finding;
@@ -29,16 +30,37 @@ import org.jspecify.annotations.Nullable;
  * @param isInRun whether the run applies a component on a host
  */
 record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
-  /** Checks whether the run closes any port for clients. */
+  /** Checks whether the run closes any port for clients, or the plaintext one for workers. */
   boolean exist() {
-    return brokers.reachable().stream().anyMatch(broker -> !closed(broker).isEmpty());
+    return beginsToLimit() || brokers.reachable().stream().anyMatch(broker -> !closed(broker).isEmpty());
   }
 
   List<Finding> findings(KafkaOwnership owned) {
-    return owned.connections().stream()
-        .filter(each -> !follows(each.service()) && isCut(each))
-        .map(ClosingPorts::refusal)
-        .toList();
+    List<Finding> found = new ArrayList<>();
+    for (Connection each : owned.connections()) {
+      if (!follows(each.service()) && isCut(each)) {
+        found.add(refusal(each));
+      } else if (beginsToLimit() && getsNoLogin(each)) {
+        found.add(
+            Finding.error(
+                null,
+                SecurityChecklist.ANONYMOUS_CLIENTS,
+                each.describe() + " without a login",
+                "such clients lose Connect's topics, and the inventory gives it no login",
+                each.owner().release()));
+      }
+    }
+    return found;
+  }
+
+  private boolean beginsToLimit() {
+    return brokers.all().get(0).listeners().beginsToLimit();
+  }
+
+  private boolean getsNoLogin(Connection connection) {
+    return connection.isWorker()
+        && connection.service() == null
+        && AnonymousClients.isPlain(connection, brokers);
   }
 
   private boolean follows(@Nullable Service service) {

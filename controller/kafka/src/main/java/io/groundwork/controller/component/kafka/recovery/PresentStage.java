@@ -33,6 +33,8 @@ public record PresentStage(PlanContext hosts) {
   /** Checks whether the members have yet to reach the inventory's stage. */
   public boolean differs() {
     return changesEncryption()
+        || KafkaListeners.of(hosts).beginsToLimit()
+        || ZooKeeperListeners.of(hosts).present() != ZooKeeperListeners.wantedBy(hosts.inventory())
         || migrates()
         || looksUnmigrated()
         || ZooKeeper.switchesDynamicReconfig(hosts)
@@ -42,8 +44,9 @@ public record PresentStage(PlanContext hosts) {
   /** Checks whether members were started with another encryption than the inventory's. */
   public boolean changesEncryption() {
     EncryptionStage wanted = SecuritySettings.wanted(hosts.inventory());
+    EncryptionStage ensemble = ZooKeeperListeners.of(hosts).present();
     return KafkaListeners.of(hosts).present() != wanted
-        || ZooKeeperListeners.of(hosts).present() != wanted;
+        || (ensemble != wanted && ensemble != ZooKeeperListeners.wantedBy(hosts.inventory()));
   }
 
   /**

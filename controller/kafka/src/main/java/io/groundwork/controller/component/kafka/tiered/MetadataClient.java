@@ -6,8 +6,8 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.TieredStorage;
-import io.groundwork.controller.component.security.AnonymousRights;
 import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.inventory.Host;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,6 +82,23 @@ public final class MetadataClient {
         .toList();
   }
 
+  /** Checks whether the inventory gives the client a connection of its own without a login. */
+  public static boolean lacksLogin(Host host) {
+    Map<String, String> given = Broker.settings(host).properties();
+    if (!TieredStorage.usesMetadataTopic(given)) {
+      return false;
+    }
+    MetadataClient client = new MetadataClient(given);
+    if (client.isGiven("security.protocol")) {
+      return given.entrySet().stream()
+          .filter(each -> each.getKey().startsWith(client.prefix + OWN))
+          .anyMatch(each -> each.getValue().strip().equalsIgnoreCase(KeptListeners.PLAINTEXT));
+    }
+    String named = given.getOrDefault(LISTENER, "").strip().toLowerCase(Locale.ROOT);
+    return client.isGiven("bootstrap.servers")
+        || Broker.settings(host).listeners().containsKey(named);
+  }
+
   /** Checks whether the inventory has a setting that begins like this, for any of the clients. */
   private boolean isGiven(String setting) {
     return given.keySet().stream()
@@ -109,12 +126,7 @@ public final class MetadataClient {
     if (!isOurs || isGiven("security.protocol")) {
       return named;
     }
-    boolean hasRights =
-        !AnonymousRights.LISTED.superUsers().equals(lines.get(AnonymousRights.SUPER_USERS));
-    boolean isPlainUsable =
-        between.equals(named) || (hasRights && listeners.advertised(named).isPresent());
-    return (named.equals(KeptListeners.PLAINTEXT) && !isPlainUsable)
-            || (named.equals(KafkaListeners.CERTIFICATE) && !between.equals(named))
+    return named.equals(KeptListeners.PLAINTEXT) || named.equals(KafkaListeners.CERTIFICATE)
         ? between
         : named;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.ClusteredComponent;
+import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -14,6 +15,7 @@ import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.ownership.AnonymousClients;
+import io.groundwork.controller.component.kafka.recovery.PresentStage;
 import io.groundwork.controller.component.security.AnonymousRights;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -68,6 +70,19 @@ class AnonymousRightsTest {
     start("node1", "node2", "node3");
   }
 
+  /** Lets all members run as 1.6.0 has started them without security.anonymous. */
+  private void startUnlimited() {
+    startAll();
+    for (String host : cluster.hosts()) {
+      for (String copy :
+          List.of(
+              ServiceStartRecord.copyPath(Broker.UNIT, Broker.PROPERTIES),
+              ServiceStartRecord.copyPath(Controllers.UNIT, Controllers.PROPERTIES))) {
+        cluster.facts(host).file(copy + "#super.users=", OPEN.strip());
+      }
+    }
+  }
+
   private static String content(List<Phase> phases, String host, String path) {
     return resources(phases, host, File.class)
         .filter(file -> file.path().equals(path))
@@ -115,13 +130,62 @@ class AnonymousRightsTest {
   }
 
   @Test
-  void withoutTheSettingTheyStaySuperUsers() {
+  void byDefaultTheyKeepTheirDataAndCannotChangeTheCluster() {
+    assertThat(steps()).isEmpty();
+    assertMembersHave(phases(), LIMITED);
+    assertThat(acls(phases()))
+        .containsExactly(
+            "ANONYMOUS may ALL topic *",
+            "ANONYMOUS may ALL group *",
+            "ANONYMOUS may ALL transactional_id *",
+            "ANONYMOUS may DESCRIBE cluster kafka-cluster",
+            "ANONYMOUS may DESCRIBE_CONFIGS cluster kafka-cluster",
+            "ANONYMOUS may IDEMPOTENT_WRITE cluster kafka-cluster",
+            "ANONYMOUS may ALL topic __consumer_offsets, denied",
+            "ANONYMOUS may ALL topic __remote_log_metadata, denied",
+            "ANONYMOUS may ALL topic __share_group_state, denied",
+            "ANONYMOUS may ALL topic __transaction_state, denied",
+            "ANONYMOUS may ALL topic groundwork-connect-*, denied",
+            "ANONYMOUS may ALL group groundwork-connect, denied");
+  }
+
+  @Test
+  void superUsersOfAnEarlierReleaseGetTheirAclsBeforeTheLimit() {
+    startUnlimited();
+
+    assertThat(steps()).hasSize(1);
+    assertMembersHave(steps().get(0).phases(), OPEN);
+    assertThat(acls(steps().get(0).phases())).isEqualTo(acls(phases()));
+    assertMembersHave(phases(), LIMITED);
+    assertThat(review()).isEmpty();
+  }
+
+  @Test
+  void aRecoveryLeavesTheLimitToInstall() {
+    startUnlimited();
+
+    assertThat(new PresentStage(cluster.planContext()).differs()).isTrue();
+    assertThat(new PresentStage(cluster.planContext()).changesEncryption()).isFalse();
+  }
+
+  @Test
+  void theirAclsLeaveWithThePlaintextPort() {
     startAll();
+    cluster.set(SECURITY + "/encryption", "required");
 
     assertThat(steps()).isEmpty();
-    assertMembersHave(phases(), OPEN);
     assertThat(acls(phases())).isEmpty();
-    assertThat(review()).isEmpty();
+  }
+
+  @Test
+  void thePlaintextPortIsAmongTheEndpointsWhileItIsOpen() {
+    Component kafka = PlanContextBuilder.component("kafka");
+    assertThat(kafka.endpoints(cluster.planContext()))
+        .contains(
+            "Kafka  10.77.0.11:9092,10.77.0.12:9092,10.77.0.13:9092 (plaintext, without a login)");
+
+    cluster.set(SECURITY + "/encryption", "required");
+    assertThat(kafka.endpoints(cluster.planContext())).noneMatch(each -> each.contains("9092"));
   }
 
   @Test
@@ -134,28 +198,26 @@ class AnonymousRightsTest {
         .containsExactly("ANONYMOUS may READ topic alerts-*", "ANONYMOUS may READ group *");
   }
 
-  @ParameterizedTest
-  @CsvSource({"none, 2", "both, 1"})
-  void theyAreLimitedOnlyAfterAllMembersUseTlsAndTheAclsExist(String before, int steps) {
-    cluster.set(SECURITY + "/encryption", before);
+  @Test
+  void theyAreLimitedOnlyAfterAllMembersUseTlsAndTheAclsExist() {
+    cluster.set(SECURITY + "/encryption", "none");
     startAll();
     cluster.set(SECURITY + "/encryption", "both");
-    limit();
 
-    assertThat(steps()).hasSize(steps);
-    List<Phase> last = steps().get(steps - 1).phases();
+    assertThat(steps()).hasSize(2);
+    List<Phase> last = steps().get(1).phases();
     assertMembersHave(last, OPEN);
-    assertThat(acls(last)).hasSize(2);
+    assertThat(acls(last)).contains("ANONYMOUS may ALL topic *");
     assertMembersHave(phases(), LIMITED);
   }
 
   @Test
   void anInterruptedRoundGivesNoRightsBack() {
-    startAll();
-    limit();
+    startUnlimited();
     start("node3");
 
     assertThat(steps()).isEmpty();
+    assertMembersHave(phases(), LIMITED);
   }
 
   @Test
@@ -180,17 +242,14 @@ class AnonymousRightsTest {
   }
 
   @Test
-  void deletingTheSettingGetsAWarningUnlessThePortCloses() {
+  void deletingTheSettingChangesOnlyAcls() {
     limit();
     startAll();
     cluster.remove(SECURITY + "/anonymous");
-    assertThat(steps()).isEmpty();
-    assertThat(review())
-        .containsExactly("clients without a login will be able to do anything again");
 
-    cluster.set(SECURITY + "/encryption", "required");
     assertThat(steps()).isEmpty();
-    assertThat(review()).isEmpty();
+    assertMembersHave(phases(), LIMITED);
+    assertThat(acls(phases())).contains("ANONYMOUS may ALL topic *");
   }
 
   @Test
@@ -212,15 +271,32 @@ class AnonymousRightsTest {
   }
 
   @Test
-  void aListenerWithoutALoginGetsAWarningUntilItsClientsAreLimited() {
-    cluster.set("/components/kafka/listeners", "{office: {port: 9097, login: none}}");
-    assertThat(cluster.validate("kafka").messages())
-        .singleElement()
-        .asString()
-        .contains("office is a super user");
+  void usersThatRelyOnThatPropertyNeedTheirAclsBeforeTheDefaultLimit() {
+    startUnlimited();
+    cluster.set("/components/kafka/properties", "{allow.everyone.if.no.acl.found: true}");
+    assertThat(review()).singleElement().asString().startsWith("users would lose");
 
-    limit();
+    cluster.remove("/components/kafka/properties");
+    assertThat(review()).isEmpty();
+  }
+
+  @Test
+  void aListenerWithoutALoginNeedsNoWarning() {
+    cluster.set("/components/kafka/listeners", "{office: {port: 9097, login: none}}");
+
     assertThat(cluster.validate("kafka", "security").messages()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"security.protocol: PLAINTEXT, false", "security.protocol: SASL_SSL, true"})
+  void tieredStorageKeepsItsTopicWhileItsOwnClientHasNoLogin(String line, boolean isDenied) {
+    cluster.set(
+        "/components/kafka/properties",
+        "{remote.log.storage.system.enable: true, rlmm.config.remote.log.metadata.common.client.%s}"
+            .formatted(line));
+
+    assertThat(acls(phases()).contains("ANONYMOUS may ALL topic __remote_log_metadata, denied"))
+        .isEqualTo(isDenied);
   }
 
   @Test
@@ -228,6 +304,7 @@ class AnonymousRightsTest {
     cluster.set(SECURITY + "/users", "{monitor: {cluster: [describe, describe_configs]}}");
 
     assertThat(acls(phases()))
+        .filteredOn(each -> each.startsWith("monitor"))
         .containsExactly(
             "monitor may DESCRIBE cluster kafka-cluster",
             "monitor may DESCRIBE_CONFIGS cluster kafka-cluster");

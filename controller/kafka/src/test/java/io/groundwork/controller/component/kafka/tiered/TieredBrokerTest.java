@@ -108,19 +108,9 @@ class TieredBrokerTest {
   }
 
   @Test
-  void aPlainListenerThatStillServesStays() {
+  void aPlainListenerWhoseClientsAreLimitedIsLeft() {
     encrypt("both");
     cluster.set(PROPERTIES + LISTENER, "PLAINTEXT");
-
-    assertThat(lines()).containsExactly(LISTENER + "=PLAINTEXT");
-  }
-
-  @Test
-  void aPlainListenerWhoseClientsAreLimitedDoesNot() {
-    encrypt("both");
-    cluster
-        .set(PROPERTIES + LISTENER, "PLAINTEXT")
-        .set("/components/security/anonymous", "{topics: {news: [read]}}");
 
     assertThat(lines()).contains(LISTENER + "=CERTIFICATE");
   }
