@@ -11,10 +11,13 @@ import io.groundwork.agent.query.KafkaAcl;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.worker.WorkerIdentity;
+import io.groundwork.controller.component.shared.service.ServiceStartRecord;
+import io.groundwork.controller.component.shared.service.ServiceUnit;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.RecordingRun;
@@ -133,6 +136,22 @@ class AccountStagesTest {
 
     assertThat(runStages()).containsExactly(RECORDS);
     assertThat(run.events).singleElement().asString().contains("gone can still log in");
+  }
+
+  @Test
+  void aclsThatWaitedForTheWorkersLoginFollowInTheSameRun() {
+    cluster.set("/components/security/encryption", "both");
+    new Kafka4Install(cluster).complete("node1", "node2", "node3");
+    String servers =
+        ServiceStartRecord.copyPath(Worker.UNIT, Worker.PROPERTIES) + "#bootstrap.servers=";
+    cluster.facts("node2").link(ServiceUnit.enabledLink(Worker.UNIT));
+    cluster.facts("node2").file(servers, "bootstrap.servers=10.77.0.11:9092");
+    assertThat(expect(RECORDED)).isEmpty();
+
+    cluster.facts("node2").file(servers, "bootstrap.servers=10.77.0.11:9094");
+    answer = review(false, List.of(), List.of());
+
+    assertThat(runStages()).containsExactly(RECORDS);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.KafkaClusterSettings;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.agent.resource.Resource;
@@ -12,9 +13,11 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.report.Event.Finding;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +52,27 @@ class MigrationPlanTest {
         .contains("zookeeper.metadata.migration.enable=true", ":2181/kafka");
     assertThat(lab.steps()).isEmpty();
     assertThat(lab.finish()).isZero();
+  }
+
+  @Test
+  void superUsersWithoutALoginGetTheirAclsBeforeTheMigrationLimitsThem(@TempDir Path folder) {
+    lab.cluster.set("/components/security", "{encryption: both, authority: %s/ca}".formatted(folder));
+    var _ = lab.cluster.preflight("security");
+    lab.run(Integer.MAX_VALUE);
+    assertThat(lab.file("node1", Broker.PROPERTIES)).contains("User:ANONYMOUS");
+
+    List<Stage> steps = lab.want("migrating").steps();
+
+    assertThat(steps.get(0).phases())
+        .flatMap(phase -> phase.resourcesByHost().get("node1"))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            KafkaAccounts.class,
+            acls -> assertThat(acls.rights()).contains("ANONYMOUS may ALL topic *"));
+    lab.run(Integer.MAX_VALUE);
+    assertThat(lab.file("node1", Broker.PROPERTIES))
+        .contains("process.roles=broker", "super.users=User:groundwork\n");
+    assertThat(lab.steps()).isEmpty();
   }
 
   @Test
