@@ -29,6 +29,7 @@ clusters:
       - ssh: {vagrant: FOLDER}
       - components/baseline/firewall: open
         components/baseline/clients: [10.0.0.0/8]
+        components/baseline/monitors: [10.0.9.5]
         components/baseline/selinux: permissive
         components/baseline/sysctl: {vm.swappiness: 1}
         components/baseline/transparent_hugepage: never

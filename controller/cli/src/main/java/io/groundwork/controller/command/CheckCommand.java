@@ -56,9 +56,11 @@ public final class CheckCommand extends HostCommand {
         cluster.observe(hosts ->
             new Checked(
                 hosts,
-                Stream.concat(
-                        checks.conditions(hosts, diskSpeed, machinesFit).stream(),
-                        new DownloadChecks(context).all(hosts, machinesFit).stream())
+                Stream.of(
+                        checks.conditions(hosts, diskSpeed, machinesFit),
+                        checks.protection(hosts),
+                        new DownloadChecks(context).all(hosts, machinesFit))
+                    .flatMap(List::stream)
                     .toList()));
     if (context.report(checked.findings()) && machinesFit) {
       new LiveCheckRunner(context)

@@ -37,6 +37,7 @@ final class ExpectedRefusals {
       FILES             .       S       S     .    R      .         .           .                .            .                .                 .             .        .       .     .         R         .       .       .
       CHANGES           S       S       S     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .       .       .
       NEEDED_COMPONENTS R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .       .       .
+      PROTECTION        R       .       .     .    .      .         .           .                .            .                .                 .             .        .       .     .         .         .       .       .
       START             S       S       .     .    R      .         R           R                .            .                .                 .             .        R       .     .         R         .       .       .
       CONDITIONS        S       .       .     .    .      .         R           R                .            .                .                 .             .        R       .     .         R         .       .       .
       AVAILABILITY      R       R       .     .    R      .         R           R                .            .                .                 .             .        R       .     S         R         .       .       .

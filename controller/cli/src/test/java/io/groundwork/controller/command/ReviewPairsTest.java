@@ -170,6 +170,7 @@ class ReviewPairsTest {
                 hosts.run.differs("runtime", ReviewScenario.RUNTIME, "present");
               },
               "leaves this out");
+      case PROTECTION -> refusedIn(keeper.protectionFindings);
       case START -> refusedIn(keeper.startFindings);
       case CONDITIONS -> refusedIn(keeper.sourceFindings);
       case AVAILABILITY ->
@@ -326,6 +327,27 @@ class ReviewPairsTest {
               command != ChangingCommand.REINSTALL || !each.why().startsWith("this run takes"))
           .hasSize(age == Age.OLDER ? 1 : 0);
     }
+  }
+
+  @Test
+  void anInstallWithNothingToDoIsRefusedForProtectionThatNothingEnforces() {
+    hosts.run(ChangingCommand.INSTALL);
+    hosts.keeper.protectionFindings.add(REFUSED);
+
+    hosts.run(ChangingCommand.INSTALL);
+
+    assertThat(hosts.errors()).anyMatch(error -> error.contains(REFUSED.seen()));
+  }
+
+  @Test
+  void anInstallThatRepairsOnlyWarnsOfProtectionThatNothingEnforces() {
+    hosts.keeper.protectionFindings.add(REFUSED);
+    hosts.run.limit = List.of("a");
+
+    hosts.run(ChangingCommand.INSTALL);
+
+    assertThat(hosts.run.events(Finding.class)).contains(REFUSED.withLevel(Level.WARNING));
+    assertThat(hosts.applied).isNotEmpty();
   }
 
   @ParameterizedTest(name = "{0}, {1}, {2}, {3}")

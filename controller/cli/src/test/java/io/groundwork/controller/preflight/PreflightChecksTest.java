@@ -374,7 +374,7 @@ class PreflightChecksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ufw, open", "nftables, leave", "firewalld, leave", "firewalld, open"})
+  @CsvSource({"ufw, open", "nftables, leave", "firewalld, leave"})
   void newPortsOfClientsAreNamedBehindAFirewallThatInstallLeavesAlone(String kind, String setting) {
     cluster.hosts().forEach(this::listensAtItsClientPorts);
     cluster.set("/hosts/node2/baseline", "{firewall: " + setting + ", clients: [192.0.2.0/24]}");
@@ -393,10 +393,12 @@ class PreflightChecksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ufw, open, E", "nftables, off, E", "firewalld, open, M"})
+  @CsvSource({"ufw, open, E", "nftables, off, E", "none, open, E", "firewalld, open, M"})
   void installFixesABlockedPortOnlyInFirewalld(String kind, String setting, String level) {
     cluster.set("/hosts/node2/baseline", "{firewall: '" + setting + "'}");
-    conditions.get("node2").firewalls(kind);
+    if (!kind.equals("none")) {
+      conditions.get("node2").firewalls(kind);
+    }
     EndpointResult blocked = new EndpointResult(SystemError.NO_ROUTE, "rejected");
     attempts.replaceAll((c, open) ->
         c.to().equals("node2") ? new ConnectionAttempt(c, blocked, EndpointResult.OPEN) : open);

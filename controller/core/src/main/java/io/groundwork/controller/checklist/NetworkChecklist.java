@@ -22,7 +22,7 @@ public final class NetworkChecklist implements Checklist {
   public static final Check FIREWALL =
       Check.of(
               "firewall",
-              "a firewall [may block](docs/reference/check.md#details-of-some-checks) the cluster's connections")
+              "a firewall [may block](docs/reference/check.md#details-of-some-checks) the cluster's connections, or nothing enforces `baseline.clients` or `monitors`")
           .acceptable();
   public static final Check HOSTNAME_UNIQUE =
       Check.of("hostname-unique", "two machines have the same hostname");

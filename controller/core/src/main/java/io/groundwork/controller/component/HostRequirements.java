@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostRequirements {
 
   private final List<ArchiveSpec> archives = new ArrayList<>();
-  private final List<RequiredPort> ports = new ArrayList<>();
+  private final Map<RequiredPort, Function<PlanContext, PortUse>> ports = new LinkedHashMap<>();
   private final List<DataDirectory> dataDirectories = new ArrayList<>();
   private final Set<FactRequest<?>> requests = new LinkedHashSet<>();
   private final Set<Check> waivers = new LinkedHashSet<>();
@@ -80,7 +81,13 @@ public final class HostRequirements {
    * is a firewall, and whether to open it.
    */
   public HostRequirements ports(Collection<RequiredPort> required) {
-    ports.addAll(required);
+    return ports(required, planContext -> PortUse.SERVING);
+  }
+
+  /** Adds ports that listen only in some states of the cluster. They stay reserved in all. */
+  public HostRequirements ports(
+      Collection<RequiredPort> required, Function<PlanContext, PortUse> use) {
+    required.forEach(port -> ports.put(port, use));
     return this;
   }
 
@@ -189,8 +196,17 @@ public final class HostRequirements {
     return proxy.get();
   }
 
+  /** Returns the reserved ports, whether they listen or not. */
   public List<RequiredPort> ports() {
-    return List.copyOf(ports);
+    return List.copyOf(ports.keySet());
+  }
+
+  /** Returns the ports that have one of these uses. */
+  public List<RequiredPort> ports(PlanContext planContext, PortUse... uses) {
+    return ports.entrySet().stream()
+        .filter(each -> List.of(uses).contains(each.getValue().apply(planContext)))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   public List<String> dataDirectories() {

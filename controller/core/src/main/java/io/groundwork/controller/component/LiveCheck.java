@@ -36,6 +36,12 @@ public record LiveCheck<S>(Moment<S> moment, BiConsumer<S, Findings> body) {
    */
   public static final Moment<Changes> DEPENDANTS = new Moment<>();
 
+  /**
+   * In check, plan, install and verify, also without drift: does the host enforce the protection
+   * that the inventory states? A repair only warns.
+   */
+  public static final Moment<OnPlannedHost> PROTECTION = new Moment<>();
+
   /** Before the first change: would the service on a host start? */
   public static final Moment<Start> START = new Moment<>();
 
@@ -84,6 +90,9 @@ public record LiveCheck<S>(Moment<S> moment, BiConsumer<S, Findings> body) {
 
   /** The start of a service on a host, after the run has deleted these files there. */
   public record Start(Host host, Collection<String> deleted, NodeQueries queries) {}
+
+  /** A host that has the component, and what the plan changes there. */
+  public record OnPlannedHost(Host host, Map<Resource, Drift> drifted, NodeQueries queries) {}
 
   /** A host that has the component. */
   public record OnHost(Host host, NodeQueries queries) {}

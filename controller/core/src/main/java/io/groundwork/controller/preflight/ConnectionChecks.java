@@ -84,9 +84,7 @@ final class ConnectionChecks {
             + " from "
             + peers
             + firewalls(condition);
-    if (condition != null
-        && !condition.firewalls().isEmpty()
-        && !condition.firewalls().contains("firewalld")) {
+    if (condition != null && !condition.firewalls().contains("firewalld")) {
       // Whatever baseline.firewall says, install changes only firewalld.
       findings.add(
           Finding.error(

@@ -3,6 +3,7 @@ package io.groundwork.controller.preflight;
 import io.groundwork.agent.condition.Condition.PortEndpoint;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.shared.check.LoopbackName;
 import io.groundwork.inventory.Host;
@@ -33,7 +34,10 @@ public record RequiredConnection(String from, String to, PortEndpoint portEndpoi
     for (Host to : planContext.reached()) {
       for (Component component : components) {
         if (to.has(component.schema().name())) {
-          component.requirements(planContext.inventory(), to).ports().stream()
+          component
+              .requirements(planContext.inventory(), to)
+              .ports(planContext, PortUse.SERVING, PortUse.CLOSING)
+              .stream()
               .filter(requiredPort -> requiredPort.protocol().equals("tcp"))
               .forEach(requiredPort -> add(planContext, to, requiredPort, needed));
         }

@@ -75,6 +75,7 @@ public class FakeComponent implements InstalledValues, StorageProvider {
   public final List<Finding> editFindings = new ArrayList<>();
   public final List<Finding> memberFindings = new ArrayList<>();
   public final List<Finding> changeFindings = new ArrayList<>();
+  public final List<Finding> protectionFindings = new ArrayList<>();
   public final List<Finding> startFindings = new ArrayList<>();
   public final List<Finding> sourceFindings = new ArrayList<>();
   public final List<String> losses = new ArrayList<>();
@@ -86,6 +87,7 @@ public class FakeComponent implements InstalledValues, StorageProvider {
             changeFindings.forEach(into::add);
             losses.forEach(into::addLoss);
           }),
+          LiveCheck.PROTECTION.check((on, into) -> protectionFindings.forEach(into::add)),
           LiveCheck.START.check((start, into) -> startFindings.forEach(into::add)));
   public Function<PlanContext, LiveChecks> liveChecksOf = hosts -> liveChecks;
   public Function<RunControl, LiveStages> liveStages = run -> LiveStages.NONE;

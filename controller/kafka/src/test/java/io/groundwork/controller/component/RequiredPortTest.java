@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.groundwork.controller.component.RequiredPort.Outsiders;
 import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.component.zookeeper.ZooKeeperComponent;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -48,6 +49,7 @@ class RequiredPortTest {
     assertThat(range.ports()).isEqualTo("30000-32767/tcp");
     assertThat(RequiredPort.udp("NTP", 123).fromNetworks(List.of("10.0.0.0/8", "10.0.0.0/8")))
         .isEqualTo(
-            new RequiredPort("NTP", "udp", 123, 123, List.of(), List.of("10.0.0.0/8"), false));
+            new RequiredPort(
+                "NTP", "udp", 123, 123, List.of(), List.of("10.0.0.0/8"), Outsiders.NONE));
   }
 }

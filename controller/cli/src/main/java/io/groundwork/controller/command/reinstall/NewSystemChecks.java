@@ -64,7 +64,10 @@ final class NewSystemChecks {
       return;
     }
     List<RequiredPort> forClients =
-        ports.stream().filter(each -> each.clients() && each.networks().isEmpty()).toList();
+        ports.stream()
+            .filter(each -> each.clients() && each.networks().isEmpty())
+            .filter(each -> baseline.sources(each).isEmpty())
+            .toList();
     if (baseline.firewall() == BaselineSettings.Firewall.LEAVE) {
       check(MaintenanceChecklist.NEW_FIREWALL)
           .warning(
@@ -72,7 +75,6 @@ final class NewSystemChecks {
               "a stock EL runs firewalld, which closes them: the host could not rejoin",
               "Set baseline: {firewall: open, clients: [NETWORK]}, and run install first. Or let your program open the ports.");
     } else if (baseline.firewall() == BaselineSettings.Firewall.OPEN
-        && baseline.clients().isEmpty()
         && !forClients.isEmpty()) {
       check(MaintenanceChecklist.NEW_FIREWALL)
           .warning(

@@ -9,6 +9,7 @@ import io.groundwork.controller.command.rebuild.ReplicationNotice;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Outage;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.security.PendingUsers;
@@ -97,7 +98,8 @@ record ReinstallRound(
       Host host = survey.host();
       List<RequiredPort> ports =
           context.components(host).stream()
-              .flatMap(each -> each.requirements(all.inventory(), host).ports().stream())
+              .flatMap(each ->
+                  each.requirements(all.inventory(), host).ports(all, PortUse.SERVING).stream())
               .toList();
       findings.addAll(new SurveyChecks(context, all, survey).all());
       findings.addAll(new NewSystemChecks(survey).all(ports, resources(host.name())));

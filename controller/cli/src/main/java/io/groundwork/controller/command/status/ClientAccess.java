@@ -5,9 +5,11 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Components;
+import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.baseline.Baseline;
 import io.groundwork.controller.component.baseline.BaselineSettings;
@@ -87,14 +89,20 @@ public final class ClientAccess {
 
   private List<ClientEndpoint> endpoints(Host host) {
     Map<Integer, String> owners = new TreeMap<>();
+    Set<Integer> ofMonitors = new HashSet<>();
     Set<String> internal = new HashSet<>();
     for (Component component : Components.of(planContext.inventory())) {
       String name = component.schema().name();
       if (host.has(name)) {
-        for (RequiredPort port : component.requirements(planContext.inventory(), host).ports()) {
+        HostRequirements requirements = component.requirements(planContext.inventory(), host);
+        for (RequiredPort port : requirements.ports(planContext, PortUse.SERVING)) {
           if (port.clients() && port.first() == port.last()) {
             owners.putIfAbsent(port.first(), name);
             internal.addAll(port.networks());
+            if (port.outsiders() == RequiredPort.Outsiders.MONITORS
+                && !Baseline.settings(host).monitors().isEmpty()) {
+              ofMonitors.add(port.first());
+            }
           }
         }
       }
@@ -113,17 +121,18 @@ public final class ClientAccess {
         .map(port ->
             new ClientEndpoint(
                 IpAddresses.endpoint(host.address(), port.getKey()),
-                admission(host, port.getValue(), port.getKey(), answer)))
+                admission(host, port.getValue(), port.getKey(), answer, ofMonitors)))
         .toList();
   }
 
-  /** Leaves out the cluster's own hosts and networks, unless baseline.clients names them. */
+  /** Leaves out the cluster's own hosts and networks, unless the baseline lists them. */
   private Map<Integer, List<String>> clients(
       Host host, Map<Integer, List<String>> admitted, Set<String> networks) {
     Set<String> internal = new HashSet<>(networks);
     planContext.inventory().hosts().values().forEach(each -> internal.add(each.address()));
     planContext.facts().values().forEach(facts -> internal.addAll(facts.addresses()));
     Baseline.settings(host).clients().forEach(client -> internal.remove(client.text()));
+    Baseline.settings(host).monitors().forEach(monitor -> internal.remove(monitor.text()));
     Map<Integer, List<String>> clients = new TreeMap<>(admitted);
     clients.replaceAll(
         (port, sources) -> sources.stream().filter(each -> !internal.contains(each)).toList());
@@ -131,7 +140,11 @@ public final class ClientAccess {
   }
 
   private static Admission admission(
-      Host host, String component, int port, QueryResult<Map<Integer, List<String>>> answer) {
+      Host host,
+      String component,
+      int port,
+      QueryResult<Map<Integer, List<String>>> answer,
+      Set<Integer> ofMonitors) {
     if (!answer.isAnswered()) {
       return new Admission(
           component, Level.WARNING, "it is unknown whom firewalld admits to ", ": " + answer.why());
@@ -141,11 +154,19 @@ public final class ClientAccess {
       String who =
           clients.contains(HostAnswer.AdmittedSources.EVERYBODY)
               ? "everybody"
-              : "clients from " + Format.shortList(clients);
+              : (ofMonitors.contains(port) ? "monitors from " : "clients from ")
+                  + Format.shortList(clients);
       return new Admission(component, Level.PASS, "firewalld admits " + who + " to ", "");
     }
+    if (ofMonitors.contains(port)) {
+      String next = "Run install, which opens the ports for baseline.monitors.";
+      return new Admission(
+          component, Level.WARNING, "firewalld admits no monitor to ", ". " + next, next);
+    }
     // Next to a port for clients, a closed one is usually intended, as ZooKeeper's is.
-    boolean isShut = answer.answer().values().stream().allMatch(List::isEmpty);
+    boolean isShut =
+        answer.answer().entrySet().stream()
+            .allMatch(each -> ofMonitors.contains(each.getKey()) || each.getValue().isEmpty());
     return new Admission(
         component,
         isShut ? Level.WARNING : Level.PASS,

@@ -62,6 +62,27 @@ class ClientAccessTest {
   }
 
   @Test
+  void aPortThatDoesNotListenIsNotNamed() {
+    var open = List.of("10.1.0.0/16");
+    Answer all = new HostAnswer.AdmittedSources(Map.of(9092, open, 9094, open, 9095, open));
+    cluster.set("/components/security", "{encryption: required}");
+    assertThat(lines(all)).contains(":9094", ":9095").doesNotContain(":9092");
+    cluster.set("/components/security", "{encryption: none}");
+    assertThat(lines(all)).contains(":9092").doesNotContain(":9094", ":9095");
+  }
+
+  @Test
+  void monitorsAreNoClients() {
+    cluster
+        .set("/components/baseline/monitors", "[10.9.0.5]")
+        .set("/components/metrics", "{jmx_agent: {file: /dist/agent.jar}}");
+    var monitor = List.of("10.9.0.5");
+    assertThat(lines(new HostAnswer.AdmittedSources(Map.of(7071, monitor, 7072, monitor))))
+        .contains("PASS firewalld admits monitors from 10.9.0.5 to ")
+        .contains("WARNING firewalld admits no client to " + endpoint);
+  }
+
+  @Test
   void aMissingAnswerIsNamed() {
     assertThat(lines(new Answer.Failure("no D-Bus", false)))
         .startsWith("WARNING it is unknown")

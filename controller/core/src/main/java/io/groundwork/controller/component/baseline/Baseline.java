@@ -4,6 +4,7 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.resource.KernelModule;
 import io.groundwork.controller.checklist.NetworkChecklist;
+import io.groundwork.controller.component.PlanContext;
 import io.groundwork.inventory.Host;
 import java.util.List;
 
@@ -60,7 +61,13 @@ public final class Baseline {
             : "components: baseline: {firewall: open, clients: [NETWORK]}");
   }
 
-  /** Checks whether install opens the host's ports in a running firewalld. */
+  /** Checks whether firewalld runs on the host, and install opens the ports in it. */
+  static boolean managesFirewalld(PlanContext planContext, Host host) {
+    return settings(host).firewall() == BaselineSettings.Firewall.OPEN
+        && planContext.facts(host).traits().isFirewalldRunning();
+  }
+
+  /** Checks whether the host relies on install for its open ports, and not on its operator. */
   public static boolean opensFirewall(Host host) {
     return settings(host).firewall() == BaselineSettings.Firewall.OPEN
         && !NetworkChecklist.FIREWALL.isAcceptedBy(host);

@@ -22,6 +22,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.service.KernelRepair;
@@ -32,6 +33,7 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -122,8 +124,7 @@ public final class BaselineComponent implements UsesLocalFiles {
     if (Baseline.runsChrony(host)) {
       checks.addAll(List.of(MachineChecklist.CLOCKS_AGREE, MachineChecklist.TIME_SERVICE));
     }
-    if (settings.firewall() != BaselineSettings.Firewall.LEAVE
-        && !NetworkChecklist.FIREWALL.isAcceptedBy(host)) {
+    if (settings.firewall() != BaselineSettings.Firewall.LEAVE) {
       checks.add(NetworkChecklist.CONNECTION);
     }
     if (settings.transparentHugepage() == BaselineSettings.HugePages.MADVISE
@@ -167,6 +168,8 @@ public final class BaselineComponent implements UsesLocalFiles {
         LiveCheck.DEPENDANTS.check((changes, findings) ->
             new FirewallDependants(planContext)
                 .check(changes.drifted(), changes.queries(), findings)),
+        LiveCheck.PROTECTION.check(
+            (on, findings) -> new UnenforcedSources(planContext, on.host()).check(on, findings)),
         LiveCheck.HOST_HEALTH.check((on, findings) -> {
           ClockSource clock = new ClockSource(on.host(), on.queries());
           findings.addAll(
@@ -188,7 +191,22 @@ public final class BaselineComponent implements UsesLocalFiles {
 
   @Override
   public LiveStages liveStages(RunControl run) {
-    return new MountStage(run);
+    return new Stages(List.of(new MountStage(run), new PortClosingStage(run)));
+  }
+
+  private record Stages(List<LiveStages> parts) implements LiveStages {
+    @Override
+    public List<Stage> expect(
+        PlanContext planContext, Collection<Resource> drifted, long bytesPerSecond) {
+      return parts.stream()
+          .flatMap(each -> each.expect(planContext, drifted, bytesPerSecond).stream())
+          .toList();
+    }
+
+    @Override
+    public List<Stage> due(Stage.Timing timing, PlanContext present) {
+      return parts.stream().flatMap(each -> each.due(timing, present).stream()).toList();
+    }
   }
 
   @Override
@@ -231,7 +249,10 @@ public final class BaselineComponent implements UsesLocalFiles {
       for (Host host : planContext.hostsWith(Baseline.NAME)) {
         Condition condition = conditions.get(host.name());
         List<String> openings = FirewallRules.of(planContext, host);
-        if (condition != null && !openings.isEmpty() && Baseline.opensFirewall(host)) {
+        if (condition != null
+            && !openings.isEmpty()
+            && Baseline.opensFirewall(host)
+            && !Baseline.managesFirewalld(planContext, host)) {
           HostCheck check = new HostCheck(findings, host.name(), NetworkChecklist.FIREWALL);
           inspect(check, host, condition.packetFilter(), String.join(", ", openings));
         }

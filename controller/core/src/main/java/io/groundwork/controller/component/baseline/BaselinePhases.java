@@ -53,7 +53,7 @@ final class BaselinePhases {
 
   List<Phase> all() {
     List<Phase> phases = new ArrayList<>();
-    add(phases, "Firewall", h -> firewall(h, false), work -> reconnectGates(work, Firewall.GUARD));
+    add(phases, "Firewall", h -> firewall(h, false), this::firewallGates);
     add(phases, "Firewall kept", h -> firewall(h, true), work -> List.of());
     add(phases, "Packages", this::packages, work -> List.of());
     add(phases, "Kernel", this::kernel, work -> List.of());
@@ -207,9 +207,17 @@ final class BaselinePhases {
     boolean unknown =
         planContext.inventory().hosts().values().stream()
             .anyMatch(peer -> FirewallRules.isUnknown(planContext, peer));
-    return !Baseline.opensFirewall(host) || unknown
+    boolean opens = Baseline.opensFirewall(host) || Baseline.managesFirewalld(planContext, host);
+    return !opens || unknown
         ? List.of()
         : List.of(new Firewall(FirewallRules.of(planContext, host), kept));
+  }
+
+  /** Without a running firewalld nothing changes, so there is nothing to verify. */
+  private List<Gate> firewallGates(List<Host> hosts) {
+    return reconnectGates(
+        hosts.stream().filter(h -> planContext.facts(h).traits().isFirewalldRunning()).toList(),
+        Firewall.GUARD);
   }
 
   private static List<Gate> reconnectGates(List<Host> hosts, String guard) {

@@ -173,6 +173,7 @@ final class BaselinePreflight {
     List<Integer> ports =
         FirewallRules.ports(planContext, host)
             .filter(port -> port.clients() && port.first() == port.last())
+            .filter(port -> settings.sources(port).isEmpty())
             .map(RequiredPort::first)
             .toList();
     if (!ports.isEmpty()

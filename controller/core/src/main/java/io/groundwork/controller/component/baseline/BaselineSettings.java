@@ -5,6 +5,7 @@ import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
 import static io.groundwork.inventory.OnChange.Effect.REFUSED;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.packages.RepositorySetting;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
@@ -34,6 +35,16 @@ public record BaselineSettings(
             note = "Rules are added and removed; a change that locks you out is reverted.",
             see = "docs/guides/baseline.md#open-the-firewall")
         List<Cidr> clients,
+    @Setting(
+            doc =
+                "Addresses and networks that read the metrics, for firewall: open. Only they get the"
+                    + " metrics' ports. Without any, clients do.",
+            value = "[]")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Rules are added and removed; a change that locks you out is reverted.",
+            see = "docs/guides/baseline.md#open-the-firewall")
+        List<Cidr> monitors,
     @Setting(
             doc = "leave: no change; enforcing or permissive: set now and at every boot.",
             value = "leave")
@@ -116,6 +127,17 @@ public record BaselineSettings(
             value = NO_RESTART,
             note = "Applied at once to /etc/hosts. Removed: the name stays.")
         @Nullable String canonicalName) {
+
+  /** Returns the addresses and networks outside the cluster that may connect to a port. */
+  public List<String> sources(RequiredPort port) {
+    List<Cidr> listed =
+        switch (port.outsiders()) {
+          case NONE -> List.of();
+          case CLIENTS -> clients;
+          case MONITORS -> monitors.isEmpty() ? clients : monitors;
+        };
+    return listed.stream().map(Cidr::text).toList();
+  }
 
   /** How to handle the firewall. */
   public enum Firewall {

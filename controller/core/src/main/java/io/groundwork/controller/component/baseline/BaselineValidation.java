@@ -13,6 +13,7 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.value.Cidr;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -94,7 +95,8 @@ final class BaselineValidation {
 
   static void check(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, Baseline.NAME);
-    settings.check(h -> clients(Baseline.settings(h)), "clients");
+    settings.check(h -> sources(h, "clients", Baseline.settings(h).clients()), "clients");
+    settings.check(h -> sources(h, "monitors", Baseline.settings(h).monitors()), "monitors");
     settings.check(h -> timeServers(Baseline.settings(h)), "time_servers");
     settings.check(h -> sysctls(Baseline.settings(h).sysctl()), "sysctl");
     settings.check(h -> limits(Baseline.settings(h).limits()), "limits");
@@ -184,10 +186,10 @@ final class BaselineValidation {
     });
   }
 
-  private static @Nullable Violation clients(BaselineSettings settings) {
-    return settings.clients().isEmpty() || settings.firewall() == BaselineSettings.Firewall.OPEN
+  private static @Nullable Violation sources(Host host, String key, List<Cidr> listed) {
+    return listed.isEmpty() || Baseline.settings(host).firewall() == BaselineSettings.Firewall.OPEN
         ? null
-        : new Violation("clients has no effect without firewall: open", "set firewall: open, too");
+        : new Violation(key + " has no effect without firewall: open", "set firewall: open, too");
   }
 
   private static @Nullable Violation timeServers(BaselineSettings settings) {

@@ -1,10 +1,10 @@
 package io.groundwork.controller.component.baseline;
 
 import io.groundwork.agent.condition.Condition;
-import io.groundwork.controller.checklist.NetworkChecklist;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
@@ -24,11 +24,9 @@ record ClientPorts(PlanContext planContext, Host host) {
   void check(Condition condition, Findings findings) {
     boolean isFirewalld = planContext.facts(host).traits().isFirewalldRunning();
     String firewall = isFirewalld ? "firewalld" : condition.packetFilter().blockingRule();
-    boolean isManaged =
-        Baseline.settings(host).firewall() != BaselineSettings.Firewall.LEAVE
-            && !NetworkChecklist.FIREWALL.isAcceptedBy(host);
+    boolean isManaged = Baseline.settings(host).firewall() != BaselineSettings.Firewall.LEAVE;
     List<RequiredPort> all =
-        FirewallRules.ports(planContext, host)
+        FirewallRules.ports(planContext, host, PortUse.SERVING)
             .filter(port -> port.clients() || !port.networks().isEmpty())
             .toList();
     if (firewall.isEmpty()
@@ -63,9 +61,7 @@ record ClientPorts(PlanContext planContext, Host host) {
 
   private String sources(RequiredPort port) {
     List<String> sources = new ArrayList<>(port.networks());
-    if (port.clients()) {
-      Baseline.settings(host).clients().forEach(each -> sources.add(each.text()));
-    }
+    sources.addAll(Baseline.settings(host).sources(port));
     return sources.isEmpty() ? "your clients" : String.join(", ", sources);
   }
 }

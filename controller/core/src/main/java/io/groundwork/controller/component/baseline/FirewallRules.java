@@ -3,6 +3,7 @@ package io.groundwork.controller.component.baseline;
 import io.groundwork.controller.component.Components;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -23,10 +24,16 @@ final class FirewallRules {
     return List.copyOf(all);
   }
 
+  /** Returns the ports that listen now, or will once the inventory is installed. */
   static Stream<RequiredPort> ports(PlanContext planContext, Host host) {
+    return ports(planContext, host, PortUse.SERVING, PortUse.CLOSING);
+  }
+
+  static Stream<RequiredPort> ports(PlanContext planContext, Host host, PortUse... uses) {
     return Components.of(planContext.inventory()).stream()
         .filter(c -> host.has(c.schema().name()))
-        .flatMap(c -> c.requirements(planContext.inventory(), host).ports().stream());
+        .map(c -> c.requirements(planContext.inventory(), host))
+        .flatMap(requirements -> requirements.ports(planContext, uses).stream());
   }
 
   private static Set<String> from(PlanContext planContext, Host host, RequiredPort requiredPort) {
@@ -37,9 +44,7 @@ final class FirewallRules {
         from.addAll(addresses(planContext, peer));
       }
     }
-    if (requiredPort.clients()) {
-      Baseline.settings(host).clients().forEach(c -> from.add(c.text()));
-    }
+    from.addAll(Baseline.settings(host).sources(requiredPort));
     return from;
   }
 

@@ -127,7 +127,7 @@ public final class NodeExporterComponent implements Component {
                     settings.sha256(),
                     host.name())
                 .downloadedOn(settings.download()))
-        .ports(List.of(RequiredPort.tcp("node_exporter's port", settings.port()).fromClients()))
+        .ports(List.of(RequiredPort.tcp("node_exporter's port", settings.port()).fromMonitors()))
         .options(settings.arguments())
         .inspect(List.of("/opt/" + NAME));
   }

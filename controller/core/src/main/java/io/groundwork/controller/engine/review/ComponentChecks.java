@@ -78,6 +78,12 @@ public record ComponentChecks(RunContext context) {
   public void reportClusters(PlanContext hosts) {
     context.report(edits(hosts, context::isSelected));
     context.report(inScope(members(hosts, context::isSelected)));
+    context.report(protection(hosts));
+  }
+
+  /** Finds the protection that the inventory states, but that the hosts do not enforce. */
+  public List<Finding> protection(PlanContext hosts) {
+    return new UnenforcedProtection(context).findings(new IntendedChange.InCluster(hosts, false));
   }
 
   /** Finds the edits of the inventory that the running clusters cannot follow. */

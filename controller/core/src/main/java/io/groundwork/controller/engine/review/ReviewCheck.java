@@ -44,6 +44,8 @@ public enum ReviewCheck {
   CHANGES(Round.PLAN),
   /** {@code --only} leaves out no program that a service needs. */
   NEEDED_COMPONENTS(Round.PLAN),
+  /** The hosts enforce the protection that the inventory states. */
+  PROTECTION(Round.PLAN),
   /** The services find their classes when they start. */
   START(Round.PLAN),
   /** Names, clocks and connections work, and the hosts can get their packages and archives. */
@@ -81,7 +83,7 @@ public enum ReviewCheck {
       case AVAILABILITY -> effects.contains(Effect.RESTARTS);
       case DEPENDANTS -> effects.contains(Effect.STOPS);
       case EDITS, MEMBERS, STAGES, CONDITIONS -> effects.contains(Effect.EDITS);
-      case TAKEOVERS, NEEDED_COMPONENTS -> effects.contains(Effect.INSTALLS);
+      case TAKEOVERS, NEEDED_COMPONENTS, PROTECTION -> effects.contains(Effect.INSTALLS);
       case REMOVAL -> effects.contains(Effect.UNINSTALLS);
       case INSTALLED -> effects.contains(Effect.DELETES);
       case TAKEOVER_BEGUN, TAKEOVER_FINISHED ->

@@ -136,6 +136,7 @@ final class ReviewRounds {
             change instanceof IntendedChange.InCluster
                 ? List.of()
                 : new ComponentRecords(context).check(command, change.plan());
+        case PROTECTION -> new UnenforcedProtection(context).findings(change);
         default -> List.of();
       };
     }
@@ -177,6 +178,7 @@ final class ReviewRounds {
                   components.changes(plan, losses).stream())
               .toList();
       case NEEDED_COMPONENTS -> new OmittedComponents(own, plan).findings();
+      case PROTECTION -> new UnenforcedProtection(own).findings(change);
       case START -> components.start(change.inventoryPlan());
       case CONDITIONS ->
           Stream.concat(

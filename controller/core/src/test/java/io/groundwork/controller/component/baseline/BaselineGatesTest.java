@@ -55,6 +55,7 @@ class BaselineGatesTest {
       };
 
   private Gate gate(String name) {
+    cluster.facts("node1").firewalldRunning();
     return cluster.gates("baseline").stream()
         .filter(gate -> gate.name().equals(name))
         .findFirst()

@@ -46,13 +46,13 @@ final class BrokerRequirements {
             .properties(settings.properties())
             .options(settings.jvmOptions())
             .waivers(List.of(DiskChecklist.DATA_PLACE))
-            .ports(ListenerValidation.ports(inventory, host))
             .inspect(ProgramDirectory.pathsToInspect(Broker.NAME))
             .request(new FactRequest.Locales(), UsedAcceptances.REQUEST, PropertyEdit.REQUEST)
             .inspect(BrokerId.paths(host))
             .request(LogDirectoryChange.requests(settings))
             .request(UnitSandbox.requests(Broker.UNIT, settings.logDirs()))
             .request(RunningProcess.requests(Broker.UNIT, Broker.PROPERTIES));
+    ListenerValidation.requirePorts(requirements, inventory, host);
     requirements.request(Broker.keptFiles(host).requests());
     requirements.request(StartedLogins.requests(host)).waivers(ClusterLogins.waivers(host));
     if (settings.combined()) {

@@ -38,17 +38,14 @@ final class ControllerRequirements {
             .options(settings.jvmOptions())
             .heap(settings.heap().bytes())
             .waivers(List.of(DiskChecklist.DATA_PLACE))
-            .ports(
-                PlainPorts.isTakenByTls(inventory, host, settings.port())
-                    ? List.of()
-                    : List.of(
-                        RequiredPort.tcp("the controller's port", settings.port()).from(peers)))
             .inspect(ProgramDirectory.pathsToInspect(Broker.NAME))
             .request(new FactRequest.Locales())
             .inspect(StorageFormat.pathsToInspect(host))
             .inspect(List.of(ServiceUnit.enabledLink(Controllers.UNIT)))
             .request(UnitSandbox.requests(Controllers.UNIT, List.of(settings.dataDir())))
             .request(RunningProcess.requests(Controllers.UNIT, Controllers.PROPERTIES));
+    RequiredPort plain = RequiredPort.tcp("the controller's port", settings.port()).from(peers);
+    PlainPorts.require(requirements, inventory, host, plain);
     ControllerTakeover.require(requirements, inventory, host);
     HostRequirements withProbe =
         host.name().equals(Controllers.queryHost(inventory.with(Controllers.NAME)))

@@ -92,7 +92,7 @@ public final class MetricsComponent implements Component {
                 MetricsEndpoint.all(host).stream()
                     .map(e ->
                         RequiredPort.tcp("the metrics port of " + e.component(), e.port())
-                            .fromClients())
+                            .fromMonitors())
                     .toList());
     AgentJar jar = jar(host);
     return needsAgent(host)

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.RunControl;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,8 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   private static final String BROKER = EncryptedServices.BROKER;
   private static final String CONTROLLER = "kafka-controller";
   private static final String ZOOKEEPER = "zookeeper";
+
+  private static final Function<PlanContext, PortUse> USE_OF_PORTS = SecurityComponent::useOfPorts;
 
   /** A port that a service on a host uses. */
   private record EncryptedPort(String service, String setting, int port, boolean forClients) {}
@@ -158,7 +162,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     }
     HostRequirements requirements =
         new HostRequirements()
-            .ports(required)
+            .ports(required, planContext -> planContext.once(USE_OF_PORTS))
             .request(CredentialRecord.REQUEST)
             .fixes(List.of(SecurityChecklist.CERTIFICATE, SecurityChecklist.RETIRED_KEYS));
     if (host.has(BROKER)) {
@@ -176,6 +180,13 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
       requirements.request(GivenCertificates.INSTALLED_AUTHORITY);
     }
     return requirements;
+  }
+
+  private static PortUse useOfPorts(PlanContext planContext) {
+    return PortUse.of(
+        SecuritySettings.wanted(planContext.inventory()).isEncrypted(),
+        planContext.hostsWith(NAME).stream()
+            .anyMatch(host -> !EncryptedServices.started(planContext, host).isEmpty()));
   }
 
   private static boolean showsGivenCertificate(Host host) {

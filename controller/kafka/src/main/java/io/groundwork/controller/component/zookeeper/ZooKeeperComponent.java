@@ -21,6 +21,7 @@ import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
@@ -112,7 +113,8 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
         .properties(ZooKeeper.settings(host).properties())
         .options(ZooKeeper.settings(host).jvmOptions())
         .waivers(List.of(DiskChecklist.DATA_PLACE, SecurityChecklist.UNENCRYPTED_CLIENTS))
-        .ports(ports(inventory, host))
+        .ports(List.of(clientPort(inventory, host)), ZooKeeperComponent::useOfClientPort)
+        .ports(ensemblePorts(inventory, host))
         .request(ServerLists.requests())
         .request(ZooKeeperListeners.requests())
         .request(RunningMember.requests())
@@ -124,26 +126,28 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
         .request(UnitSandbox.requests(ZooKeeper.UNIT, data));
   }
 
-  /**
-   * Members (which query each other's state), brokers and clients use the client port; only members
-   * use the other two.
-   */
-  private static List<RequiredPort> ports(Inventory inventory, Host host) {
+  /** Members (which query each other's state), brokers and clients use the client port. */
+  private static RequiredPort clientPort(Inventory inventory, Host host) {
+    return RequiredPort.tcp("ZooKeeper's client_port", ZooKeeper.settings(host).clientPort())
+        .from(inventory.with(ZooKeeper.NAME))
+        .from(inventory.with("kafka"))
+        .from(inventory.with("kafka-controller"))
+        .fromClients();
+  }
+
+  private static PortUse useOfClientPort(PlanContext planContext) {
+    ZooKeeperListeners listeners = ZooKeeperListeners.of(planContext);
+    return PortUse.of(listeners.wanted().isPlain(), listeners.present().isPlain());
+  }
+
+  private static List<RequiredPort> ensemblePorts(Inventory inventory, Host host) {
     ZooKeeperSettings settings = ZooKeeper.settings(host);
     List<Host> members = inventory.with(ZooKeeper.NAME);
-    List<RequiredPort> openings = new ArrayList<>();
-    openings.add(
-        RequiredPort.tcp("ZooKeeper's client_port", settings.clientPort())
-            .from(members)
-            .from(inventory.with("kafka"))
-            .from(inventory.with("kafka-controller"))
-            .fromClients());
-    if (members.size() > 1) {
-      openings.add(RequiredPort.tcp("ZooKeeper's peer_port", settings.peerPort()).from(members));
-      openings.add(
-          RequiredPort.tcp("ZooKeeper's election_port", settings.electionPort()).from(members));
-    }
-    return openings;
+    return members.size() > 1
+        ? List.of(
+            RequiredPort.tcp("ZooKeeper's peer_port", settings.peerPort()).from(members),
+            RequiredPort.tcp("ZooKeeper's election_port", settings.electionPort()).from(members))
+        : List.of();
   }
 
   @Override

@@ -269,7 +269,7 @@ class BaselineComponentTest {
             baseline
                 .requirements(cluster.inventory(), cluster.host("node2"))
                 .isFixed(NetworkChecklist.CONNECTION))
-        .isFalse();
+        .isTrue();
   }
 
   @Test

@@ -8,8 +8,11 @@ import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.Suite;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -53,6 +56,31 @@ class FirewallIT {
     assertThat(gate.path("why").asString("")).contains("the node has reverted the change");
     lab.on("node1", "true").expectExit(0);
     assertThat(lab.asRoot("node1", "ls /run/systemd/system")).doesNotContain("groundwork-undo");
+  }
+
+  @Test
+  void theRunThatSwitchesTlsOnEndsWithThePlaintextPortClosed(@TempDir Path authority) {
+    lab.up("1", "--family", "rpm");
+    HostsYaml inventory =
+        lab.kafka4Inventory()
+            .set("/components/security", "{encryption: none, authority: " + authority + "}");
+    Groundwork.install(inventory).expectExit(0);
+    assertThat(openPorts()).containsOnly("9092");
+
+    inventory.set("/components/security/encryption", "required");
+    String file = inventory.write().toString();
+    assertThat(Groundwork.run("install", "-i", file, "--yes").expectExit(0).out())
+        .contains("the firewall closes 9092/tcp, 9093/tcp", ":9094")
+        .doesNotContain(":9092");
+
+    assertThat(openPorts()).containsOnly("9094", "9095");
+    Groundwork.run("plan", "-i", file).expectExit(0);
+  }
+
+  /** Returns the ports of the active and the permanent rules. */
+  private List<String> openPorts() {
+    String rules = "{ firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules; }";
+    return lab.asRoot("node1", rules + " | grep -oP 'port=\"\\K[0-9]+'").lines().toList();
   }
 
   /**

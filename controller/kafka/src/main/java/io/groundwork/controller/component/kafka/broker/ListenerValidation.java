@@ -4,6 +4,7 @@ import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.checklist.KafkaChecklist;
@@ -152,8 +153,8 @@ public final class ListenerValidation {
     return null;
   }
 
-  /** Returns the ports of a broker, which a firewall must open. */
-  public static List<RequiredPort> ports(Inventory inventory, Host host) {
+  /** Adds the ports of a broker, which a firewall must open. */
+  public static void requirePorts(HostRequirements requirements, Inventory inventory, Host host) {
     KafkaSettings settings = Broker.settings(host);
     List<Host> brokers = inventory.with(Broker.NAME);
     List<Host> controllers =
@@ -170,20 +171,22 @@ public final class ListenerValidation {
                 .from(controllers);
         ports.add(kept.isForControllers(listener.name()) ? port : port.fromClients());
       }
-      return ports;
-    }
-    if (!PlainPorts.isTakenByTls(inventory, host, settings.port())) {
-      ports.add(
+    } else {
+      PlainPorts.require(
+          requirements,
+          inventory,
+          host,
           RequiredPort.tcp("Kafka's port", settings.port())
               .from(brokers)
               .from(controllers)
               .from(ServiceAccounts.hosts(inventory))
               .fromClients());
+      new TreeMap<>(settings.listeners())
+          .forEach((name, listener) ->
+              ports.add(
+                  RequiredPort.tcp("kafka.listeners." + name, listener.port()).fromClients()));
     }
-    new TreeMap<>(settings.listeners())
-        .forEach((name, listener) ->
-            ports.add(RequiredPort.tcp("kafka.listeners." + name, listener.port()).fromClients()));
-    return ports;
+    requirements.ports(ports);
   }
 
   private static List<PlannedPort> planned(Host host) {

@@ -2,7 +2,10 @@ package io.groundwork.controller.component.kafka.cluster;
 
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
+import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.PortUse;
+import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.checklist.KafkaChecklist;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.check.PortCheck;
@@ -31,6 +34,17 @@ public final class PlainPorts {
             || port == security.certificatePort()
             || Broker.settings(host).listeners().values().stream()
                 .anyMatch(each -> each.port() == port));
+  }
+
+  /** Reserves a plain port, unless TLS takes it. It is open until all members have left it. */
+  public static void require(
+      HostRequirements requirements, Inventory inventory, Host host, RequiredPort port) {
+    if (!isTakenByTls(inventory, host, port.first())) {
+      requirements.ports(List.of(port), planContext -> {
+        KafkaListeners listeners = KafkaListeners.of(planContext);
+        return PortUse.of(listeners.wanted().isPlain(), listeners.present().isPlain());
+      });
+    }
   }
 
   /** Checks that a plain port is free or, if TLS takes it, that the cluster has closed it. */
