@@ -6,6 +6,7 @@ import io.groundwork.controller.command.execution.NextSteps;
 import io.groundwork.controller.command.execution.SudoPasswordPrompt;
 import io.groundwork.controller.command.init.InspectedInventory;
 import io.groundwork.controller.command.init.NamedHosts;
+import io.groundwork.controller.command.init.PortablePaths;
 import io.groundwork.controller.command.init.StarterAnsible;
 import io.groundwork.controller.command.init.StarterInventory;
 import io.groundwork.controller.command.init.StarterVagrant;
@@ -45,7 +46,7 @@ import picocli.CommandLine.ParentCommand;
       "With hosts, --from or --vagrant, the file can be installed as it is. Without, it is a template: comments explain"
           + " the settings, and values marked <...> are to be replaced.",
       "",
-      "With --inspect, export SSH_PASSWORD or SUDO_PASSWORD if the login needs them. Unknown host keys are shown, and added to known_hosts."
+      "With --inspect, export SSH_PASSWORD or SUDO_PASSWORD if the login needs them. Unknown host keys are shown, and added to known_hosts; the inventory then accepts no others."
     },
     footer = {
       "",
@@ -137,7 +138,8 @@ final class InitCommand implements Callable<Integer> {
       ansible = from == null ? null : readAnsible(from, file);
       text = text(file, ansible);
       requireValid(text, ansible);
-      write(file, schemaLine() + text);
+      PortablePaths paths = PortablePaths.of(file);
+      write(file, schemaLine(paths) + paths.rewrite(text));
     } catch (FailureException e) {
       Terminal.warn(e.allFailures());
       return e.failure().exitCode();
@@ -287,9 +289,10 @@ final class InitCommand implements Callable<Integer> {
   }
 
   /** Returns the comment that leads editors to the JSON Schema of this build. */
-  private static String schemaLine() {
+  private static String schemaLine(PortablePaths paths) {
     Path schema = Path.of(System.getProperty("groundwork.home", ""), "hosts.schema.json");
-    return Files.exists(schema) ? "# yaml-language-server: $schema=" + schema.toUri() + "\n" : "";
+    String place = paths.relative(schema).orElse(schema.toUri().toString());
+    return Files.exists(schema) ? "# yaml-language-server: $schema=" + place + "\n" : "";
   }
 
   private void write(Path file, String text) throws IOException {

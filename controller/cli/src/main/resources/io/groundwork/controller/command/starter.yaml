@@ -20,16 +20,22 @@ ssh:
 components:
   baseline:
     firewall: open                   # where firewalld runs, opens the ports for these hosts and for clients
-    # clients: [192.0.2.0/24]        # your applications' networks; without them, firewalld admits none
+    # clients: [192.0.2.0/24]        # your applications' networks; needs a running firewalld, which admits none without them
   jdk:
     archive: <path or URL of a JDK 17 tarball>
   kafka:
     version: <such as 4.4.0>
     archive: <path or URL of kafka_2.13-VERSION.tgz>
     heap: 1g
+    # topics: {orders: {partitions: 6}}
     # properties: {num.partitions: 3, default.replication.factor: 3}
   kafka-controller:                  # keeps the cluster's metadata; version and archive are those of kafka
     heap: 512m
+  security:
+    encryption: required             # TLS, and every client logs in
+    users:                           # 'groundwork client NAME' writes a user's login
+      admin: {administrator: true}
+      # orders: {topics: {orders: [read, write]}, groups: [orders-*]}
 # For a cluster that has Kafka 3 with ZooKeeper, write a block zookeeper (version, archive) instead of kafka-controller,
 # and for each host: roles: [zookeeper, kafka], zookeeper: {id: 1}, kafka: {id: 1}
 

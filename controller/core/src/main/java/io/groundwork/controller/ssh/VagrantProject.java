@@ -63,12 +63,13 @@ public final class VagrantProject {
   }
 
   /**
-   * Returns the output of {@code uname -m} and {@code ip address} on a running machine, and "cgroup
-   * 1" if it has those control groups.
+   * Returns the output of {@code uname -m} and {@code ip address} on a running machine, "cgroup 1"
+   * if it has those control groups, and "firewalld" if that runs.
    */
   public static String describe(VagrantMachine machine) throws IOException {
     String ip =
         "uname -m; test -e /sys/fs/cgroup/cgroup.controllers || echo cgroup 1;"
+            + " systemctl -q is-active firewalld 2>/dev/null && echo firewalld;"
             + " env PATH=/usr/sbin:/sbin:/usr/bin:/bin ip -o -4 address show scope global";
     String config = machine.sshConfig().toString();
     ProcessBuilder ssh =

@@ -7,15 +7,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * The shell of a new user, who has a checkout and an SSH key for the lab, and knows no host key.
  */
 public final class Workstation {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(90);
 
   /** As a proxy, it keeps a download on this machine if init should choose a public URL. */
   private static final String CLOSED_PORT = "http://127.0.0.1:1";
@@ -74,20 +82,36 @@ public final class Workstation {
     Files.writeString(home.resolve("hosts.yaml"), Files.readString(inventory.write()));
   }
 
-  /** Sends a message through each broker, and expects to read all that were ever sent. */
-  public void sendAndRead(String occasion) {
-    HostsYaml own = lab.inventory();
-    for (String host : own.hosts()) {
-      String kcat = "timeout 90 kcat -t first -b " + own.get("/hosts/" + host + "/address");
-      String message = occasion + " " + host;
-      sent.add(message);
-      assertThat(
-              run("echo %s | %s -P -X enable.idempotence=true; %s -C -e -q"
-                      .formatted(message, kcat, kcat))
-                  .expectExit(0)
-                  .out()
-                  .lines())
-          .containsExactlyInAnyOrderElementsOf(sent);
+  /**
+   * Sends a message through each broker as the administrator that init has written, and expects to
+   * read all that were ever sent. Debian's kcat is too old for a password on Kafka 4.
+   */
+  public void sendAndRead(String occasion) throws IOException {
+    run("test -d admin || ./groundwork client admin -o admin").expectExit(0);
+    Map<String, Object> login = ClientSettings.read(home.resolve("admin"));
+    for (String broker : String.valueOf(login.get("bootstrap.servers")).split(",", -1)) {
+      login.put("bootstrap.servers", broker);
+      sent.add(occasion + " " + broker);
+      try (var producer =
+          new KafkaProducer<>(login, new StringSerializer(), new StringSerializer())) {
+        assertThat(producer.send(new ProducerRecord<>("first", 0, "key", sent.getLast())))
+            .succeedsWithin(CLIENT_TIMEOUT);
+      }
+      assertThat(read(login)).containsExactlyElementsOf(sent);
     }
+  }
+
+  private List<String> read(Map<String, Object> login) {
+    List<String> found = new ArrayList<>();
+    try (var consumer =
+        new KafkaConsumer<>(login, new StringDeserializer(), new StringDeserializer())) {
+      consumer.assign(List.of(new TopicPartition("first", 0)));
+      consumer.seekToBeginning(consumer.assignment());
+      Instant end = Instant.now().plus(CLIENT_TIMEOUT);
+      while (found.size() < sent.size() && Instant.now().isBefore(end)) {
+        consumer.poll(Duration.ofSeconds(1)).forEach(message -> found.add(message.value()));
+      }
+    }
+    return found;
   }
 }

@@ -71,6 +71,11 @@ record InspectedHost(NamedHost named, ShellReport report) {
     return report.lines().contains("runs " + product);
   }
 
+  /** Checks whether firewalld runs, with a default zone that does not accept everything. */
+  boolean filtersClients() {
+    return report.lines().contains("firewalld filters");
+  }
+
   /** Returns the name of the cluster that Groundwork has installed here. */
   Optional<String> cluster() {
     return values("cluster").findFirst();

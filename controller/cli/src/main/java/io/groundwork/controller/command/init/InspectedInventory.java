@@ -103,7 +103,9 @@ public final class InspectedInventory {
       List<FittedSetting> own =
           all.stream().filter(each -> common.stream().noneMatch(each::isSameAs)).toList();
       List<String> address = addressLines(machine.host().named(), addresses.get(index), named);
-      blocks.append(block(machine, address, rolesAt(index, hosts), own, hasWorkers));
+      List<String> lines = block(machine, address, rolesAt(index, hosts), own, hasWorkers);
+      lines.addAll(withOffers(machine, network.baseline(machine.host())));
+      blocks.append(StarterInventory.block(machine.host().name(), lines));
     });
     return """
     # The inventory. %s describes all settings.
@@ -121,7 +123,7 @@ public final class InspectedInventory {
         .formatted(
             StarterInventory.documentation(),
             clusterName(hosts.get(0).named()),
-            String.join("\n  ", named.ssh()),
+            String.join("\n  ", named.sshWithKnownKeys()),
             sudo.line(),
             starter.components(archives, settings, kubernetes(hosts)),
             blocks);
@@ -239,13 +241,22 @@ public final class InspectedInventory {
     return lines;
   }
 
-  private String block(
+  /** The offered disks continue the host's block baseline, if it has one. */
+  private static List<String> withOffers(FittedSettings machine, List<String> baseline) {
+    return baseline.isEmpty()
+        ? machine.offers()
+        : Stream.concat(
+                StarterInventory.nested("baseline:", baseline).stream(),
+                machine.offers().stream().filter(line -> !line.equals("# baseline:")))
+            .toList();
+  }
+
+  private List<String> block(
       FittedSettings machine,
       List<String> address,
       AssignedRoles assigned,
       List<FittedSetting> own,
       boolean hasWorkers) {
-    NamedHost named = machine.host().named();
     List<String> lines = new ArrayList<>(address);
     lines.add("roles: [" + String.join(", ", machine.roles()) + "]");
     if (assigned.isControlPlane()) {
@@ -263,7 +274,6 @@ public final class InspectedInventory {
         });
     settings.forEach(
         (component, all) -> lines.addAll(StarterInventory.nested(component + ":", all)));
-    lines.addAll(machine.offers());
-    return StarterInventory.block(named.name(), lines);
+    return lines;
   }
 }

@@ -57,7 +57,7 @@ record InspectedNetwork(List<InspectedHost> hosts, List<String> ownAddresses) {
   List<String> baseline() {
     List<String> operator = operator();
     List<String> shared = seen(hosts.stream()).toList();
-    if (shared.isEmpty()) {
+    if (shared.isEmpty() || (!operator.isEmpty() && !allFilter())) {
       return StarterInventory.BASELINE;
     }
     return List.of(
@@ -66,7 +66,22 @@ record InspectedNetwork(List<InspectedHost> hosts, List<String> ownAddresses) {
             ? "# "
                 + clients(shared)
                 + "   # your login came from this bastion or NAT; it would admit everybody behind it"
-            : clients(operator) + "   # your machine; add the networks of your applications");
+            : operatorAsClient());
+  }
+
+  /** Returns the lines of a host's own baseline, if only some machines can enforce the list. */
+  List<String> baseline(InspectedHost host) {
+    return host.filtersClients() && !allFilter() && !operator().isEmpty()
+        ? List.of(operatorAsClient())
+        : List.of();
+  }
+
+  private boolean allFilter() {
+    return hosts.stream().allMatch(InspectedHost::filtersClients);
+  }
+
+  private String operatorAsClient() {
+    return clients(operator()) + "   # your machine; add the networks of your applications";
   }
 
   private static Stream<String> seen(Stream<InspectedHost> by) {

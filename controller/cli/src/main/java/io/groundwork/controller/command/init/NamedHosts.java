@@ -69,6 +69,12 @@ public record NamedHosts(
     return new NamedHosts(ssh, named(typed, login), Map.of());
   }
 
+  /** Returns the lines under {@code ssh:} once logins have stored the keys of all hosts. */
+  public List<String> sshWithKnownKeys() {
+    String strict = "host_keys: strict   # only the keys in known_hosts, where these machines' are";
+    return ssh.stream().map(line -> line.equals(HOST_KEYS) ? strict : line).toList();
+  }
+
   /** Returns the line for the block of a host with this address, if it needs one. */
   Optional<String> sshLine(NamedHost host, String address) {
     List<String> own = new ArrayList<>(ownSsh.getOrDefault(host.name(), List.of()));

@@ -3,6 +3,7 @@ package io.groundwork.controller.command.init;
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.bind.DidYouMean;
@@ -37,7 +38,18 @@ public final class StarterInventory {
   static final List<String> BASELINE =
       List.of(
           FIREWALL,
-          "# clients: [192.0.2.0/24]   # your applications' networks; without them, firewalld admits none");
+          "# clients: [192.0.2.0/24]   # your applications' networks; needs a running firewalld, which admits none without them");
+
+  static final String SECURITY = SecuritySettings.NAME;
+
+  private static final List<String> CLOSED =
+      List.of(
+          "encryption: required   # TLS, and every client logs in",
+          "users:   # 'groundwork client NAME' writes a user's login",
+          "  admin: {administrator: true}",
+          "  # orders: {topics: {orders: [read, write]}, groups: [orders-*]}");
+
+  private static final String TOPIC_HINT = "# topics: {orders: {partitions: 6}}";
 
   private static final String EXPORT_HINT =
       """
@@ -147,10 +159,16 @@ public final class StarterInventory {
           new ArrayList<>(archives.settings(old ? "kafka with zookeeper" : component));
       lines.addAll(settings.getOrDefault(component, List.of()));
       boolean isUnknown = lines.isEmpty() && !settings.containsKey(component);
+      if (component.equals("kafka")) {
+        lines.add(TOPIC_HINT);
+      }
       text.append(block(component, isUnknown ? placeholders(component) : lines));
       if (isUnknown && component.equals("nfs")) {
         text.append(EXPORT_HINT);
       }
+    }
+    if (needed().contains("kafka")) {
+      text.append(block(SECURITY, settings.getOrDefault(SECURITY, CLOSED)));
     }
     return text + block(AGENT, settings.getOrDefault(AGENT, List.of()));
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
 public final class StarterVagrant {
   private static final String NFS = "nfs";
   private static final String STORAGE = "kubernetes-storage";
+  private static final String FIREWALL = "firewall: open   # if firewalld runs";
   private static final int EXPORTS = 3;
 
   private final StarterInventory starter;
@@ -60,6 +61,14 @@ public final class StarterVagrant {
   String text(String folder, Map<String, String> listings) throws IOException {
     PrivateNetwork network = PrivateNetwork.find(listings);
     Map<String, List<String>> settings = new LinkedHashMap<>(settings(network.cidr()));
+    List<String> filtering =
+        listings.entrySet().stream()
+            .filter(each -> each.getValue().lines().anyMatch("firewalld"::equals))
+            .map(Map.Entry::getKey)
+            .toList();
+    String clients = "clients: [" + network.cidr() + "]";
+    boolean allFilter = filtering.size() == listings.size();
+    settings.put("baseline", allFilter ? List.of(FIREWALL, clients) : List.of(FIREWALL));
     Optional<Temurin> processor =
         listings.values().stream()
             .flatMap(String::lines)
@@ -94,7 +103,7 @@ public final class StarterVagrant {
             StarterInventory.documentation(),
             YamlText.quotedIfNeeded(folder.replace("${", "$${")),
             starter.components(archives, settings, kubernetes),
-            hosts(network.addresses()));
+            hosts(network.addresses(), allFilter ? List.of() : filtering, clients));
   }
 
   private static Map<String, String> addressListings(Path folder, List<String> names) {
@@ -133,7 +142,8 @@ public final class StarterVagrant {
     }
     return Map.ofEntries(
         Map.entry(
-            "baseline", List.of("firewall: open   # if firewalld runs", "clients: [" + cidr + "]")),
+            StarterInventory.SECURITY,
+            List.of("encryption: none   # no TLS and no login: only for this private network")),
         Map.entry("kafka", List.of("heap: 512m")),
         Map.entry("kafka-controller", List.of("heap: 256m")),
         Map.entry("zookeeper", List.of("heap: 256m")),
@@ -141,8 +151,12 @@ public final class StarterVagrant {
         Map.entry(STORAGE, List.of("nfs: [{storage_class: nfs, size: 2Gi, below: /srv/nfs}]")));
   }
 
-  /** The first machine is the control plane and the NFS server. */
-  private String hosts(Map<String, String> addresses) {
+  /**
+   * The first machine is the control plane and the NFS server.
+   *
+   * @param withClients the machines that get the line of clients in their own block
+   */
+  private String hosts(Map<String, String> addresses, List<String> withClients, String clients) {
     int members = StarterInventory.voters(addresses.size());
     // Ids start at 0 as in examples/vagrant.yaml, but ZooKeeper has no member 0.
     int firstId = roles.contains("zookeeper") ? 1 : 0;
@@ -161,6 +175,9 @@ public final class StarterVagrant {
               new HostArgument(host.getKey(), List.of(), host.getValue()), own, firstId + index);
       if (index == 0 && starter.needed().contains(StarterKubernetes.COMPONENT)) {
         settings += ", " + StarterKubernetes.controlPlane(addresses.size() > 1);
+      }
+      if (withClients.contains(host.getKey())) {
+        settings += ", baseline: {" + clients + "}";
       }
       text.append(
           StarterInventory.line(host.getKey(), "address: " + host.getValue(), own, settings));

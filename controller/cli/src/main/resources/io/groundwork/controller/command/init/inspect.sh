@@ -13,6 +13,7 @@ done;
 
 grep -qszxE "kafka[.]Kafka|io[.]confluent[.].*SupportedKafka" /proc/[0-9]*/cmdline && echo "runs kafka";
 grep -qszxE "org[.]apache[.]zookeeper[.]server[.].*Main" /proc/[0-9]*/cmdline && echo "runs zookeeper";
+firewall-cmd --list-all 2>/dev/null | grep " target: " | grep -qv ACCEPT && echo "firewalld filters";
 grep -s "^name=" /var/lib/groundwork/cluster | sed "s/^name=/cluster /";
 
 space() { df -Pk "$1" | tail -n 1 | { read -r _ _ _ kib _ point; echo "$((kib * 1024)) $point"; }; };

@@ -7,6 +7,7 @@ import io.groundwork.agent.platform.JdkPrograms;
 import io.groundwork.agent.platform.Platform;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.component.Component;
+import io.groundwork.controller.component.baseline.Baseline;
 import io.groundwork.controller.component.baseline.BaselineSettings;
 import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.jdk.Temurin;
@@ -38,7 +39,8 @@ class InspectedInventoryTest {
   private static final List<ComponentSchema> SCHEMAS = new ComponentRegistry().schemas();
   private static final String KAFKA = "kafka kafka-controller";
   private static final String SMALL = "cores 2; memory 2G; default 60G /; mount USABLE 60G /";
-  private static final String STOCK = "cores 8; memory 31G; default 60G /; mount USABLE 800G /home";
+  private static final String STOCK =
+      "cores 8; memory 31G; default 60G /; mount USABLE 800G /home; firewalld filters";
   private static final String OPERATOR = "10.0.9.5";
 
   @TempDir private Path folder;
@@ -68,7 +70,7 @@ class InspectedInventoryTest {
     var inventory = new InspectedInventory(SCHEMAS, List.of(roles.split(" ")), folder);
     inventory.requireNoCluster(hosts, "groundwork adopt HOSTS");
     return inventory.text(
-        new NamedHosts(List.of("user: root"), List.of(), Map.of()),
+        new NamedHosts(List.of("user: root", NamedHosts.HOST_KEYS), List.of(), Map.of()),
         SudoPassword.NONE,
         new InspectedNetwork(hosts, List.of(OPERATOR)));
   }
@@ -195,6 +197,27 @@ class InspectedInventoryTest {
 
     assertThat(text("nfs")).contains("# clients: [" + seen + "]").containsOnlyOnce(seen);
     assertThat(baseline(text(KAFKA)).clients()).isEmpty();
+  }
+
+  @Test
+  void onlyMachinesWithFirewalldGetClients() throws IOException {
+    machine(SMALL);
+    assertThat(baseline(text(KAFKA)).clients()).isEmpty();
+
+    machine(STOCK + "; blank 2000G /dev/sdb");
+
+    assertThat(valid(text(KAFKA).replaceAll("(?m)^    # (?=baseline|  +disks|  +- )", "    ")))
+        .map(Baseline::settings)
+        .map(each -> each.clients().size() + " clients, " + each.disks().size() + " disks")
+        .containsExactly("0 clients, 0 disks", "1 clients, 1 disks");
+  }
+
+  @Test
+  void theInventoryAcceptsOnlyKnownHostKeysAndClientsWithALogin() throws IOException {
+    machine(STOCK);
+    assertThat(text(KAFKA))
+        .contains("host_keys: strict", "encryption: required", "admin: {administrator: true}")
+        .doesNotContain("accept-new");
   }
 
   @Test

@@ -74,6 +74,25 @@ class StarterVagrantTest {
   }
 
   @Test
+  void theLabStatesThatItIsOpenAndListsClientsOnlyWhereFirewalldRuns() throws IOException {
+    var starter =
+        new StarterVagrant(
+            new ComponentRegistry().schemas(), List.of("kafka", "kafka-controller"), folder);
+    Map<String, String> listings = listings(2, NAT + PRIVATE);
+    assertThat(starter.text(".", listings)).contains("encryption: none").doesNotContain("clients");
+
+    listings.merge("node2", "firewalld\n", String::concat);
+    assertThat(starter.text(".", listings))
+        .containsOnlyOnce("clients")
+        .containsPattern("node2: .*baseline: \\{clients: \\[192.168.56.0/21]}");
+
+    listings.merge("node1", "firewalld\n", String::concat);
+    assertThat(starter.text(".", listings))
+        .containsOnlyOnce("clients")
+        .contains("\n    clients: [192.168.56.0/21]\n");
+  }
+
+  @Test
   void thePrivateNetworkComesBeforeAPublicOneAndBridges() {
     String others =
         """

@@ -40,7 +40,7 @@ class ServerHostsIT {
     lab.up("--server", "--root-login");
     Workstation user = new Workstation(lab, home);
     assertThat(user.run(StockHostsIT.readme(user.hostsAndArchives())).expectExit(3).out())
-        .contains("ufw", "9092/tcp")
+        .contains("ufw", "9095/tcp")
         .doesNotContain("install fixes it");
     assertThat(onAll("cloud-init status --long"))
         .allMatch(text -> text.contains("DataSourceNoCloud"));
@@ -60,7 +60,7 @@ class ServerHostsIT {
     onAll(
         "printf '[Service]\\nLimitNOFILE=99999\\n' >/etc/systemd/system/kafka.service.d/own.conf");
     bootAll();
-    lab.brokers().forEach(lab::awaitPort);
+    lab.brokers().forEach(broker -> lab.awaitPort(broker.replace(":9092", ":9094")));
     assertThat(onAll("cat /etc/hosts"))
         .allSatisfy(text ->
             assertThat(text).contains("manage_etc_hosts", "node3").doesNotContain("127.0.1.1"));
@@ -81,7 +81,7 @@ class ServerHostsIT {
     user.save(
         user.inventory()
             .set("/components/kafka/logging/levels", "{kafka.request.logger: DEBUG}")
-            .set("/components/kafka/listeners", "{second: {port: 9192, login: none}}"));
+            .set("/components/kafka/listeners", "{second: {port: 9192, login: password}}"));
     assertThat(user.run("./groundwork install --yes").expectExit(0).out()).contains("9192/tcp");
     user.sendAndRead("changed");
     assertThat(onAll("grep -c 'DEBUG Completed request' /var/log/kafka/server.log"))

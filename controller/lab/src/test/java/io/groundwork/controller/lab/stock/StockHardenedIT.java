@@ -45,9 +45,10 @@ class StockHardenedIT {
     assertOneWrongPassword();
 
     user.run(right + "./groundwork install").expectExit(0);
+    user.run(right + "./groundwork client admin -o admin").expectExit(0);
     user.sendAndRead("installed");
     lab.script("reboot", "node1").expectExit(0);
-    lab.awaitPort(lab.inventory().get("/hosts/node1/address") + ":9092");
+    lab.awaitPort(lab.inventory().get("/hosts/node1/address") + ":9094");
     user.run(right + "./groundwork verify").expectExit(0);
     user.sendAndRead("rebooted");
   }

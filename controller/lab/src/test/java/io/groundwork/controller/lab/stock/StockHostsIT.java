@@ -3,6 +3,7 @@ package io.groundwork.controller.lab.stock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.docs.Page;
+import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.ReimageProgram;
@@ -42,6 +43,38 @@ class StockHostsIT {
     user.sendAndRead("installed");
     assertThat(names()).isEqualTo(names);
     user.run("./groundwork plan").expectExit(0);
+    assertThat(user.inventory().get("/ssh/host_keys")).isEqualTo("strict");
+    assertThat(onAll("firewall-cmd --list-rich-rules"))
+        .allSatisfy(rules -> assertThat(rules).contains("9094").doesNotContain("9092", "9093"));
+
+    onAll("systemctl disable --now firewalld");
+    assertThatOnlyALoginGetsAnAnswer(user);
+    assertThat(user.run("./groundwork install").expectExit(3).out())
+        .contains("cannot enforce baseline.clients", "accept: [firewall]");
+    for (String node : Lab.NODES) {
+      user.save(user.inventory().set("/hosts/" + node + "/accept", "[firewall]"));
+    }
+    assertThat(user.run("./groundwork install").expectExit(0).out()).doesNotContain("(firewall)");
+  }
+
+  /** Asks for the topics at every port of Kafka, in plaintext and with TLS. */
+  private void assertThatOnlyALoginGetsAnAnswer(Workstation user) {
+    for (String node : Lab.NODES) {
+      String listed = lab.asRoot(node, "ss -Hltnp | awk '/\"java\"/ {print $4}' | sed 's/.*://'");
+      List<String> ports = listed.lines().toList();
+      assertThat(ports).contains("9094", "9095", "9096");
+      for (String port : ports) {
+        String endpoint = lab.inventory().get("/hosts/" + node + "/address") + ":" + port;
+        lab.awaitPort(endpoint);
+        String kcat = "kcat -L -m 2 -b " + endpoint;
+        String tls = " -X security.protocol=ssl -X enable.ssl.certificate.verification=false";
+        for (String client : List.of(kcat, kcat + tls)) {
+          CommandOutput refused = user.run(client).expectExit(1);
+          assertThat(refused.out()).isEmpty();
+          assertThat(refused.err()).contains("Failed to acquire metadata");
+        }
+      }
+    }
   }
 
   @Test
@@ -64,7 +97,8 @@ class StockHostsIT {
         .contains("no client", "clients: [");
     assertThat(user.run("./groundwork status").expectExit(0).out())
         .contains("no client", "clients: [");
-    user.run("kcat -L -m 2 -b " + lab.inventory().get("/hosts/node1/address")).expectExit(1);
+    String broker = lab.inventory().get("/hosts/node1/address") + "/9094";
+    assertThat(user.run("timeout 5 bash -c ': </dev/tcp/" + broker + "'").exit()).isNotZero();
 
     String operator = lab.inventory().list("/hosts/node1/baseline/clients").toString();
     user.save(user.inventory().set("/components/baseline/clients", operator));
