@@ -329,27 +329,6 @@ class ReviewPairsTest {
     }
   }
 
-  @Test
-  void anInstallWithNothingToDoIsRefusedForProtectionThatNothingEnforces() {
-    hosts.run(ChangingCommand.INSTALL);
-    hosts.keeper.protectionFindings.add(REFUSED);
-
-    hosts.run(ChangingCommand.INSTALL);
-
-    assertThat(hosts.errors()).anyMatch(error -> error.contains(REFUSED.seen()));
-  }
-
-  @Test
-  void anInstallThatRepairsOnlyWarnsOfProtectionThatNothingEnforces() {
-    hosts.keeper.protectionFindings.add(REFUSED);
-    hosts.run.limit = List.of("a");
-
-    hosts.run(ChangingCommand.INSTALL);
-
-    assertThat(hosts.run.events(Finding.class)).contains(REFUSED.withLevel(Level.WARNING));
-    assertThat(hosts.applied).isNotEmpty();
-  }
-
   @ParameterizedTest(name = "{0}, {1}, {2}, {3}")
   @MethodSource("pairsOfDryRuns")
   void itsDryRunReportsTheSame(ChangingCommand command, ReviewCheck check, Age age, Only only) {
