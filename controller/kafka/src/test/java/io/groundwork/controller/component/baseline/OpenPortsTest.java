@@ -62,6 +62,7 @@ class OpenPortsTest {
   @ParameterizedTest
   @CsvSource({
     "none, 9092 9093, 2181 2888 3888 9092",
+    "both, 9092 9093 9094 9095 9096, 2182 2888 3888 9092 9094 9095",
     "required, 9094 9095 9096, 2182 2888 3888 9094 9095"
   })
   void aNewClusterGetsOnlyThePortsOfItsEncryption(String encryption, String kraft, String older) {
