@@ -18,7 +18,7 @@ lab_remove() { [ "$lab_is_ours" = no ] || lab down; }
 new_lab() {
   lab_is_ours=yes
   lab down
-  lab up "$1" --include python3
+  lab up "$1" --open --include python3
   read_lab
 }
 

@@ -27,6 +27,7 @@ components:
           database.password: change-me        # better: "${env:SHOP_PASSWORD}"
           plugin.name: pgoutput
           topic.prefix: shop
+        topics: {shop.*: [create, write]}     # its ACLs
 
 hosts:
   node1: {address: 10.77.0.11, roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}

@@ -15,12 +15,14 @@ components:
     version: 4.4.0
     archive: /srv/dist/kafka_2.13-4.4.0.tgz
     heap: 4g
-    port: 19092
     log_dirs: [/data/kafka/1, /data/kafka/2]
   kafka-controller:
     heap: 1g
-    port: 19093
     data_dir: /data/kafka-controller
+  security:
+    scram_port: 19094
+    certificate_port: 19095
+    controller_port: 19096
 
 hosts:
   r7n1: {address: 172.20.7.1, roles: [kafka, kafka-controller], kafka: {id: 30}, kafka-controller: {id: 130}}

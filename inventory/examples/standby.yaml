@@ -15,7 +15,7 @@ components:
   kafka-connect:
     mirrors:
       lab:
-        from: {inventory: three-nodes.yaml}
+        from: {inventory: three-nodes.yaml, user: mirror}
         topics: [orders, audit-*]
         groups: [orders-*]
         max_lag: 1m

@@ -17,6 +17,11 @@ components:
       num.partitions: 3
   kafka-controller:
     heap: 256m
+  security:
+    users:
+      admin: {administrator: true}
+      # For standby.yaml.
+      mirror: {topics: {orders: [read, describe_configs], audit-*: [read, describe_configs]}, groups: [orders-*]}
 
 hosts:
   node1: {address: 10.77.0.11, roles: [kafka, kafka-controller], kafka: {id: 0}, kafka-controller: {id: 3000}}

@@ -15,6 +15,8 @@ components:
     heap: 512m
   kafka-controller:
     heap: 256m
+  security:
+    encryption: none   # only this machine reaches the private network
 
 hosts:
   node1:

@@ -24,6 +24,7 @@ step_adopt() {
   (cd "$directory" && "$vagrant/../groundwork" "${adopt[@]:1}")
   # Without their lines for listeners, the brokers get Groundwork's.
   sed -i -E '/^ +(advertised\.)?listeners:/d; s/^( +)transaction.state.log.min.isr:.*/&\n\1transaction.state.log.num.partitions: 3/' "$directory/adopted.yaml"
+  grep -q '^  security:' "$directory/adopted.yaml" || sed -i 's/^components:/&\n  security: {encryption: none}/' "$directory/adopted.yaml"
   "$vagrant/../groundwork" install --yes -i "$directory/adopted.yaml"
   lab up 6
   start_rows

@@ -89,7 +89,7 @@ usual_count() {
 
 defaults() {
   setting=([subnet]='' [user]=vagrant [ssh-port]=22 [sudo-password]=no [root-login]=no [include]='' [count]=0
-    [family]=debian [repository]=no [kubernetes-version]='' [hostname]='full,full,localhost' [small-root]=no [dead-mirrors]=no [cis]=no [used]=no [server]=no)
+    [family]=debian [repository]=no [kubernetes-version]='' [hostname]='full,full,localhost' [small-root]=no [dead-mirrors]=no [cis]=no [used]=no [server]=no [open]=no)
 }
 
 check_settings() {

@@ -41,6 +41,7 @@ inventory() {
   inventory_head
   echo 'components:'
   "$1"
+  [ "${setting[open]}" = no ] || echo '  security: {encryption: none}'
   echo 'hosts:'
   for node in "${nodes[@]}"; do
     printf '  %s: {address: %s' "$node" "$(node_address "$node")"

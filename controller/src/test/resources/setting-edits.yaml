@@ -5,6 +5,7 @@ clusters:
   - inventory:
       cluster: lab
       components:
+        security: {encryption: none}
         jdk: {archive: /dist/jdk.tar.gz}
         kafka:
           version: 4.3.0
@@ -163,6 +164,7 @@ clusters:
   - inventory:
       cluster: lab
       components:
+        security: {encryption: none}
         jdk: {archive: /dist/jdk.tar.gz}
         zookeeper: {version: 3.8.4, archive: /dist/apache-zookeeper-3.8.4-bin.tgz}
         kafka: {version: 3.9.1, archive: /dist/kafka_2.13-3.9.1.tgz}

@@ -54,7 +54,7 @@
     - {/hosts/<host>/kafka/log_dirs: [/var/lib/kafka, /data/2]}
     - {/hosts/<host>/kafka/log_dirs: [/data/2]}
 - name: client port
-  when: ["!security"]
+  when: ["!security/users"]
   edits:
     - {kafka/port: 9192}
     - {kafka/listeners/office: {port: 9097, network: <subnet>, advertised: "{host}", advertised_port: 9097, login: none}}
@@ -138,7 +138,7 @@
     - {kafka/chroot: /other}
     - {zookeeper/adopted: true}
 - name: dynamic reconfiguration
-  when: [zookeeper, "!security"]
+  when: [zookeeper, "!security/users"]
   edits: [{zookeeper/dynamic_reconfig: true}]
 - name: begin the migration
   alone: true
@@ -162,12 +162,12 @@
 # Security
 - name: begin encryption
   alone: true
-  when: ["!security", "!kafka-connect"]
+  when: ["!security/users", "!kafka-connect"]
   part: tls
   edits: [{security/encryption: both}, {security/encryption: required}]
 - name: encryption
   alone: true
-  when: [security]
+  when: [security/users]
   edits:
     - {security/encryption: both}
     - {security/encryption: none}
@@ -175,7 +175,7 @@
     - {security: null}
     - {security/authority: another-authority}
 - name: TLS ports
-  when: [security]
+  when: [security/users]
   edits:
     - {security/scram_port: 9194}
     - {security/mechanisms: [SCRAM-SHA-512, SCRAM-SHA-256, PLAIN]}
@@ -192,7 +192,7 @@
     - {security/users/audit/administrator: false, security/users/audit/topics: {archive: [read]}}
 - name: users
   weight: 3
-  when: [security]
+  when: [security/users]
   edits:
     - {security/users/shop: null}
     - {security/users/audit: null}
@@ -207,7 +207,7 @@
     - {security/users/shop/password: password-of-step-<number>}
     - {security/users/audit/login: password}
 - name: keys of hosts
-  when: [security]
+  when: [security/users]
   edits: [{security/renewal: <number>}]
 - name: quotas
   when: [security/users/shop]
@@ -240,7 +240,7 @@
     - {kafka-connect/connectors/sink: null}
 - name: accounts of Connect
   weight: 2
-  when: [security, kafka-connect/connectors/sink, kafka-connect/mirrors/east]
+  when: [security/users, kafka-connect/connectors/sink, kafka-connect/mirrors/east]
   edits:
     - {kafka-connect/connectors/sink/topics: {orders: [read], archive: [read]}}
     - {kafka-connect/connectors/sink/renewal: <number>}

@@ -31,6 +31,7 @@ parts:
     /cluster: prod
     /ssh: {user: vagrant, key: <lab>/id_ed25519, known_hosts: <lab>/known_hosts}
     jdk: {archive: <jdk>}
+    security: {encryption: none}
     kafka:
       version: <kafka-4-version>
       archive: <kafka-4>

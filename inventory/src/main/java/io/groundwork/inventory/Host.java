@@ -54,10 +54,10 @@ public record Host(
         name, address, roles, groups, ssh, sudo, accept, Collections.unmodifiableMap(all));
   }
 
-  /** Returns the same host for a run that leaves a role to a later one. It stays in the roles. */
-  public Host postponing(String role) {
+  /** Returns the same host for a run that leaves a component alone. It stays in the roles. */
+  public Host without(String component) {
     Map<String, Record> rest = new LinkedHashMap<>(settings);
-    rest.remove(role);
+    rest.remove(component);
     return new Host(
         name, address, roles, groups, ssh, sudo, accept, Collections.unmodifiableMap(rest));
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,16 @@ public record Inventory(
     all.put(host.name(), host);
     return new Inventory(
         file, cluster, all, secrets, programs, content, reinstated, keepsStages, bundle);
+  }
+
+  /** Returns the inventory with each host changed; this one if none differs. */
+  public Inventory withHosts(UnaryOperator<Host> change) {
+    Map<String, Host> all = new LinkedHashMap<>(hosts);
+    all.replaceAll((_, host) -> change.apply(host));
+    return all.equals(hosts)
+        ? this
+        : new Inventory(
+            file, cluster, all, secrets, programs, content, reinstated, keepsStages, bundle);
   }
 
   /** Returns the inventory in which these users get their retired password back. */

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,8 +180,21 @@ public final class InventoryLoader {
     Map<String, Host> hosts = new HostsReader(binder, reader, problems).read(top, TOP_KEYS);
     located.afterReading(hosts.keySet());
     new HostChecks(located).check(hosts.values());
-    return new Inventory(
-        file, cluster, hosts, problems.secrets(), programs, new InventoryContent(top));
+    return withoutUnwanted(
+        new Inventory(
+            file, cluster, hosts, problems.secrets(), programs, new InventoryContent(top)));
+  }
+
+  /** Takes out the components that are neither written nor the default of this inventory. */
+  private Inventory withoutUnwanted(Inventory read) {
+    Inventory wanted = read;
+    for (ComponentSchema schema : componentSchemas.all()) {
+      Predicate<Inventory> isDefault = schema.isDefault();
+      if (isDefault != null && !read.content().hasBlock(schema.name()) && !isDefault.test(read)) {
+        wanted = wanted.withHosts(host -> host.without(schema.name()));
+      }
+    }
+    return wanted;
   }
 
   private void reportUnknownKey(String key, YamlMap.Entry entry) {

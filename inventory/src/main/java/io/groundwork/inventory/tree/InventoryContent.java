@@ -27,6 +27,19 @@ public final class InventoryContent {
     this.top = top;
   }
 
+  /** Checks whether the cluster or a host has a block for the component, even an empty one. */
+  public boolean hasBlock(String component) {
+    YamlMap hosts = block(top, "hosts");
+    return block(top, "components").entry(component) != null
+        || hosts.entries().keySet().stream()
+            .anyMatch(host -> block(hosts, host).entry(component) != null);
+  }
+
+  private static YamlMap block(YamlMap in, String key) {
+    YamlMap.Entry entry = in.entry(key);
+    return entry != null && entry.value() instanceof YamlMap map ? map : NONE.top;
+  }
+
   /**
    * Returns the content as one text, without secrets and without the operator's way to log in.
    * Hosts store digests of it, so the text of a given inventory must never change.

@@ -26,7 +26,7 @@ abstract class HostCommand implements Callable<Integer>, Operation {
 
   @Override
   public Integer call() {
-    options.needsWholeBundle = kind() == CommandKind.INSTALL || kind() == CommandKind.CHECK;
+    options.preparesInstall = kind() == CommandKind.INSTALL || kind() == CommandKind.CHECK;
     return new CommandExecution(options, kind()).run(this);
   }
 }

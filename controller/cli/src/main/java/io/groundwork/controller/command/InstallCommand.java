@@ -8,8 +8,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.UserConsent;
 import io.groundwork.controller.engine.apply.StageRunner;
-import io.groundwork.controller.engine.facts.Access;
-import io.groundwork.controller.engine.facts.ChangeableHosts.Absence;
 import io.groundwork.controller.engine.facts.ClusterReader;
 import io.groundwork.controller.engine.facts.ClusterReading;
 import io.groundwork.controller.engine.members.AbsentQuorums;
@@ -167,7 +165,7 @@ public final class InstallCommand extends HostCommand {
         listed.withInventory(listed.runInputs().inventory().reinstating(reinstated));
 
     // Read the cluster.
-    ClusterReading cluster = new ClusterReader(context).forChange(Access.REPAIR, Absence.REPAIR);
+    ClusterReading cluster = new ClusterReader(context).forInstall();
     new AbsentQuorums(context, cluster.reached()).reportIfLeftOut(cluster.hosts());
     PlanContext hosts = withSavedValues(cluster.hosts());
     context.report(VulnerabilityCheck.checkBriefly(hosts, context.components()));

@@ -74,7 +74,7 @@ public final class PlanCommand extends HostCommand {
 
   @Override
   public Integer call() {
-    options.needsWholeBundle = true;
+    options.preparesInstall = true;
     return new CommandExecution(options, kind()).writing(out).run(this);
   }
 

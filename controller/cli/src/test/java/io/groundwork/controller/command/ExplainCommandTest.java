@@ -88,7 +88,7 @@ class ExplainCommandTest {
     "kafka-connect.mirrors.max_lag, 1m",
     "kafka.chroot, /kafka",
     "kafka.version, it must be set",
-    "security.encryption, it must be set",
+    "security.encryption, required; a cluster that runs with less must state it",
     "kafka.rack, none"
   })
   void eachSettingHasItsOwnDefault(String setting, String value) {

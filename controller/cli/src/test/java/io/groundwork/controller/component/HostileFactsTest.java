@@ -57,9 +57,10 @@ class HostileFactsTest {
 
   private static void expectNoInternalError(PlanContextBuilder cluster, String text) {
     Map<String, Facts> facts = new HashMap<>(cluster.planContext().facts());
+    Inventory inventory = cluster.planContext().inventory();
     for (String host : List.of("node1", "node2")) {
-      facts.put(host, hostile(cluster.inventory(), cluster.host(host), text));
-      PlanContext context = new PlanContext(cluster.inventory(), facts, cluster.archives());
+      facts.put(host, hostile(inventory, inventory.hosts().get(host), text));
+      PlanContext context = new PlanContext(inventory, facts, cluster.archives());
       for (Component component : ServiceLoader.load(Component.class)) {
         if (!context.hostsWith(component.schema().name()).isEmpty()) {
           assertThatCode(() -> component.preflight(context, new Findings()))

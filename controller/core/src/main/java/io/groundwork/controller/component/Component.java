@@ -53,6 +53,11 @@ public interface Component {
     return new HostRequirements();
   }
 
+  /** Checks whether its required ports must differ from those of the other components. */
+  default boolean reservesPorts(Inventory inventory) {
+    return true;
+  }
+
   /**
    * Says how the hosts show that a missing data directory was in use, although its host has no
    * record of it: it was reinstalled, or an earlier version installed it.

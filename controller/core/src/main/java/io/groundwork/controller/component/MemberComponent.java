@@ -40,6 +40,11 @@ public interface MemberComponent extends ClusteredComponent {
    */
   boolean isQuorum();
 
+  /** Checks whether a host's member was adopted with listeners that are not Groundwork's. */
+  default boolean keepsListeners(Host host) {
+    return false;
+  }
+
   /** Returns the hosts whose members form a quorum; none if the component has no quorum. */
   default List<Host> voters(Inventory inventory) {
     return isQuorum() ? inventory.with(schema().name()) : List.of();

@@ -36,11 +36,21 @@ public record RunInputs(
     HostArchives hostArchives,
     Ticker ticker,
     EventSink events,
-    RunInfo runInfo) {
+    RunInfo runInfo,
+    SettledSettings settled) {
+
+  /**
+   * Returns the inventory with the {@link #settled} settings. Reading the cluster settles them, so
+   * ask again after it.
+   */
+  @Override
+  public Inventory inventory() {
+    return settled.applyTo(inventory);
+  }
 
   /** Returns what a host of the inventory downloads itself. */
   public HostDownloads downloads(Host host) {
-    return HostDownloads.of(inventory, components.values(), host);
+    return HostDownloads.of(inventory(), components.values(), host);
   }
 
   /** Returns the same by digest, for a host of a plan. */
@@ -61,7 +71,8 @@ public record RunInputs(
         hostArchives,
         ticker,
         events,
-        runInfo);
+        runInfo,
+        settled);
   }
 
   /** Returns the same inputs with another receiver of the events. */
@@ -75,7 +86,8 @@ public record RunInputs(
         hostArchives,
         ticker,
         other,
-        runInfo);
+        runInfo,
+        settled);
   }
 
   /** Returns the same inputs with another inventory. */
@@ -89,6 +101,22 @@ public record RunInputs(
         hostArchives,
         ticker,
         events,
-        runInfo);
+        runInfo,
+        settled);
+  }
+
+  /** Returns the same inputs for a run on another cluster, whose settings are not settled yet. */
+  public RunInputs ofOtherCluster(Inventory other) {
+    return new RunInputs(
+        other,
+        components,
+        playbook,
+        connector,
+        archiveResolver,
+        hostArchives,
+        ticker,
+        events,
+        runInfo,
+        new SettledSettings());
   }
 }

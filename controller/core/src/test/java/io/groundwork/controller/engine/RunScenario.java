@@ -190,7 +190,8 @@ public final class RunScenario {
             exit.add(event);
           }
         },
-        RUN);
+        RUN,
+        new SettledSettings());
   }
 
   /** Returns a playbook with these components on all hosts. */

@@ -221,7 +221,10 @@ class ExplorationTest {
 
     assertThat(last.editsByPartTo(first))
         .extracting(Map::keySet)
-        .containsExactly(Set.of("/hosts/node1/roles"), Set.of("kafka-connect"), Set.of("security"));
+        .containsExactly(
+            Set.of("/hosts/node1/roles"),
+            Set.of("kafka-connect"),
+            Set.of("security/authority", "security/encryption", "security/users"));
     assertThat(last.with(StepGenerator.goBack(last, first).edits())).isEqualTo(first);
   }
 }

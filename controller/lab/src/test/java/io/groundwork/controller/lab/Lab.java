@@ -97,7 +97,8 @@ public final class Lab implements AutoCloseable {
       snapshots.add(state);
     }
     if (state != LabState.BARE) {
-      brokers().forEach(this::awaitPort);
+      String port = state == LabState.KAFKA_4_DEFAULT ? ":9094" : ":9092";
+      brokers().forEach(broker -> awaitPort(broker.replace(":9092", port)));
       Groundwork.run("verify", "-i", state.inventory(this).write().toString()).expectExit(0);
     }
   }
@@ -137,6 +138,9 @@ public final class Lab implements AutoCloseable {
             .expectExit(0);
     assertThat(installed.hosts("whole")).containsExactlyElementsOf(NODES);
     assertThat(installed.count("changed")).isPositive();
+    if (state == LabState.KAFKA_4_DEFAULT) {
+      return;
+    }
     try {
       KafkaLoad.fill(brokers(), LabState.TOPIC);
     } catch (InterruptedException e) {
@@ -198,14 +202,35 @@ public final class Lab implements AutoCloseable {
     return LabScript.labs().resolve(name);
   }
 
-  /** Returns a copy of the lab's inventory with ZooKeeper and Kafka 3, which can be changed. */
+  /** Returns a copy of the lab's inventory with ZooKeeper and Kafka 3, without TLS. */
   public HostsYaml inventory() {
-    return HostsYaml.read(directory().resolve("hosts-zookeeper.yaml"));
+    return open(HostsYaml.read(directory().resolve("hosts-zookeeper.yaml")));
   }
 
-  /** Returns a copy of the lab's inventory with Kafka 4 and its controllers. */
+  /** Returns a copy of the lab's inventory with Kafka 4 and its controllers, without TLS. */
   public HostsYaml kafka4Inventory() {
-    return HostsYaml.read(directory().resolve("hosts.yaml"));
+    return open(HostsYaml.read(directory().resolve("hosts.yaml")));
+  }
+
+  /** A lab with Kubernetes has Kafka only in pods. */
+  private static HostsYaml open(HostsYaml inventory) {
+    return inventory.get("/components/kafka/version").isEmpty()
+        ? inventory
+        : inventory.set("/components/security", "{encryption: none}");
+  }
+
+  /**
+   * Returns a copy of the lab's inventory with Kafka 4 and the default encryption. The user admin
+   * is an administrator, and app may read and write {@link LabState#TOPIC}.
+   */
+  public HostsYaml defaultInventory() {
+    return HostsYaml.read(directory().resolve("hosts.yaml"))
+        .set("/components/kafka/topics/" + LabState.TOPIC, "{partitions: 3, replicas: 3}")
+        .set("/components/security/authority", directory().resolve("default-authority").toString())
+        .set("/components/security/users/admin", "{administrator: true}")
+        .set(
+            "/components/security/users/app",
+            "{topics: {" + LabState.TOPIC + ": [read, write]}, groups: [app-*]}");
   }
 
   /** Runs a command line in a login shell on a host, over SSH. */

@@ -24,7 +24,13 @@ public enum LabState {
    * Kafka 4 with a broker and a controller on each host, as in the lab's own inventory, and the
    * topic {@link #TOPIC} with some messages.
    */
-  KAFKA_4;
+  KAFKA_4,
+
+  /**
+   * Kafka 4 with the default encryption, as in {@link Lab#defaultInventory}. Its {@link #TOPIC} is
+   * empty. The other states are open.
+   */
+  KAFKA_4_DEFAULT;
 
   /** Topic with three partitions and three replicas of each. */
   public static final String TOPIC = "kept";
@@ -40,6 +46,7 @@ public enum LabState {
       case BARE, INSTALLED -> lab.inventory();
       case KAFKA_3_5 -> KafkaTarballs.withVersion(lab.inventory(), KafkaTarballs.OLD);
       case KAFKA_4 -> lab.kafka4Inventory();
+      case KAFKA_4_DEFAULT -> lab.defaultInventory();
     };
   }
 }

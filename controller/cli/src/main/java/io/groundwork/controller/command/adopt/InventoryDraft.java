@@ -9,6 +9,8 @@ import io.groundwork.controller.component.kafka.adoption.ServiceSettings;
 import io.groundwork.controller.component.kafka.adoption.TopicLines;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.zookeeper.ZooKeeper;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Collects the settings of all hosts, and writes what they share only once. */
 final class InventoryDraft {
@@ -58,6 +61,11 @@ final class InventoryDraft {
    * @param ssh the lines under {@code ssh:}
    */
   String text(List<String> ssh, SudoPassword sudo, String name) {
+    boolean isOpen =
+        settings.containsKey(Broker.NAME)
+            && Stream.of(Broker.NAME, Controllers.NAME)
+                .flatMap(role -> of(role).values().stream())
+                .noneMatch(own -> own.properties.containsKey(KeptListeners.LISTENERS));
     YamlLines yaml = new YamlLines();
     yaml.comment(
         0,
@@ -82,6 +90,13 @@ final class InventoryDraft {
       yaml.line(2, "topics:");
       byName.values.forEach(
           (topic, value) -> yaml.setting(3, topic, value, byName.comments.get(topic)));
+    }
+    if (isOpen) {
+      yaml.setting(
+          1,
+          SecuritySettings.NAME,
+          Map.of("encryption", "none"),
+          "as it runs: open to everybody. After the take-over, see docs/guides/security.md");
     }
     yaml.section("hosts");
     boolean hasSshConfig = ssh.stream().anyMatch(line -> line.startsWith("config:"));

@@ -45,12 +45,14 @@ public record BackupOperation(BackupFile file, Path inventory, int keptDays) imp
 
   @Override
   public void run(RunContext context) {
-    Inventory all = context.runInputs().inventory();
-    BackupRotation rotation = new BackupRotation(file, all.cluster(), keptDays, context::report);
+    BackupRotation rotation =
+        new BackupRotation(
+            file, context.runInputs().inventory().cluster(), keptDays, context::report);
+    PlanContext hosts = new ClusterReader(context).read(Access.VERIFY);
+    Inventory all = hosts.inventory();
     OperatorFiles files =
         new OperatorFiles(all, context.runInputs().components().values(), file.path());
     Backup.Folder folder = files.collect(inventory);
-    PlanContext hosts = new ClusterReader(context).read(Access.VERIFY);
     if (hosts.facts().isEmpty()) {
       throw new RunAbortedException("no host can be reached");
     }

@@ -6,6 +6,7 @@ import io.groundwork.controller.command.bundle.BundleFolder.Mode;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
 import io.groundwork.controller.component.Bundle.Selection;
 import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
 import io.groundwork.controller.engine.Cancellation;
 import io.groundwork.controller.engine.Cancellation.CancelReason;
 import io.groundwork.controller.engine.Operation;
@@ -146,7 +147,7 @@ public final class CommandExecution {
   public int runOffline(BiConsumer<Inventory, Report> work) {
     return withReport(report -> {
       Inventory inventory =
-          new InventoryValidation(report, new ComponentRegistry())
+          new InventoryValidation(report, new ComponentRegistry(), purpose())
               .ignoring(ignored)
               .load(file(), programs(), commandKind == CommandKind.VALIDATE);
       if (inventory != null) {
@@ -159,7 +160,8 @@ public final class CommandExecution {
   private int run(Operation operation, Report report) {
     ComponentRegistry componentRegistry = new ComponentRegistry();
     Inventory inventory =
-        new InventoryValidation(report, componentRegistry).load(file(), programs(), false);
+        new InventoryValidation(report, componentRegistry, purpose())
+            .load(file(), programs(), false);
     if (inventory == null) {
       return report.finish(HostStates.of(0));
     }
@@ -174,7 +176,7 @@ public final class CommandExecution {
       inventory = SudoPasswordPrompt.ask(read);
       report.mask(InventorySecrets.mask(inventory));
     }
-    if (options.needsWholeBundle && !provide(inventory, Mode.FIND, null, report)) {
+    if (options.preparesInstall && !provide(inventory, Mode.FIND, null, report)) {
       return report.finish(HostStates.of(0));
     }
     inventory = inventory.withBundle(options.bundle);
@@ -212,6 +214,13 @@ public final class CommandExecution {
       report.silence();
     }
     cancellation.cancel(CancelReason.INTERRUPTED);
+  }
+
+  /** Tells {@code install}, and the commands that say whether it will work, from all others. */
+  private Purpose purpose() {
+    return options.preparesInstall || commandKind == CommandKind.VALIDATE
+        ? Purpose.FOLLOW_INVENTORY
+        : Purpose.KEEP_CLUSTER;
   }
 
   /** Users validate files that they do not trust. */

@@ -143,8 +143,11 @@ public final class GlobalOptions {
   /** The --throttle of a command that lets members copy their data again; null for no limit. */
   public @Nullable Long copyRate;
 
-  /** Whether the command refuses an incomplete bundle. A repair needs only what it uses. */
-  public boolean needsWholeBundle;
+  /**
+   * Whether the command installs the inventory, or says whether that will work. It then needs a
+   * complete bundle and every setting, whereas a repair needs only what it uses.
+   */
+  public boolean preparesInstall;
 
   /** Kept here, so that a command that reads the inventory repeatedly runs each program once. */
   final SecretPrograms secretPrograms = SecretPrograms.allowed();

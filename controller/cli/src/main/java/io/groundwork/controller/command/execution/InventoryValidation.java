@@ -2,10 +2,13 @@ package io.groundwork.controller.command.execution;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.InventorySecrets;
+import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
+import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.RunEvent;
+import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
@@ -21,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class InventoryValidation {
   private final Report report;
   private final ComponentRegistry componentRegistry;
+  private final Purpose purpose;
   private List<String> ignored = List.of();
 
-  InventoryValidation(Report report, ComponentRegistry componentRegistry) {
+  InventoryValidation(Report report, ComponentRegistry componentRegistry, Purpose purpose) {
+    this.purpose = purpose;
     this.report = report;
     this.componentRegistry = componentRegistry;
   }
@@ -40,18 +45,13 @@ final class InventoryValidation {
    * @param checkFiles whether to warn of missing files; an installation reports them itself
    */
   @Nullable Inventory load(Path file, SecretPrograms programs, boolean checkFiles) {
-    LoadResult result =
-        InventoryLoader.load(
-            file, componentRegistry.schemas(), SecretSource.ofThisMachine(), programs);
+    LoadResult result = read(file, programs, componentRegistry.schemas());
+    if (result.hasErrors()) {
+      result = withoutDefaults(file, programs, result);
+    }
     Inventory draft = result.draft();
     if (draft != null) {
-      report.mask(InventorySecrets.mask(draft));
       report.add(new RunEvent.InventoryRead(draft.cluster()));
-      for (Component component : componentRegistry.components().values()) {
-        component.validate(
-            draft, ignored.isEmpty() ? result.checks() : new Without(ignored, result.checks()));
-      }
-      AcceptedLimitations.validate(draft, componentRegistry.components().values(), result.checks());
     }
     if (draft != null && !result.hasErrors()) {
       DownloadSettings.validate(draft, componentRegistry.components().values(), result.checks());
@@ -63,6 +63,48 @@ final class InventoryValidation {
       report.add(new Event.ProblemFound(problem));
     }
     return result.hasErrors() ? null : result.inventory();
+  }
+
+  private LoadResult read(Path file, SecretPrograms programs, List<ComponentSchema> schemas) {
+    LoadResult result = InventoryLoader.load(file, schemas, SecretSource.ofThisMachine(), programs);
+    Inventory draft = result.draft();
+    if (draft != null) {
+      report.mask(InventorySecrets.mask(draft));
+      for (Component component : componentRegistry.components().values()) {
+        component.validate(
+            draft, ignored.isEmpty() ? result.checks() : new Without(ignored, result.checks()));
+      }
+      AcceptedLimitations.validate(draft, componentRegistry.components().values(), result.checks());
+    }
+    return result;
+  }
+
+  /**
+   * Handles an inventory whose only fault is that the default encryption cannot work with it. It
+   * describes an open cluster, which can be operated and repaired, but not installed.
+   */
+  private LoadResult withoutDefaults(Path file, SecretPrograms programs, LoadResult refused) {
+    Inventory draft = refused.draft();
+    if (draft == null
+        || draft.with(SecuritySettings.NAME).isEmpty()
+        || draft.content().hasBlock(SecuritySettings.NAME)) {
+      return refused;
+    }
+    LoadResult open =
+        read(
+            file,
+            programs,
+            componentRegistry.schemas().stream().map(ComponentSchema::withoutDefault).toList());
+    if (open.hasErrors()) {
+      return refused;
+    }
+    refused
+        .checks()
+        .error(
+            "the inventory does not state security.encryption, and the default, required, causes the other errors",
+            "correct those; or, for a cluster that is open to everybody, add 'security: {encryption: none}' under components",
+            "components");
+    return purpose == Purpose.KEEP_CLUSTER ? open : refused;
   }
 
   private record Without(List<String> keys, Problems problems) implements Problems {

@@ -13,6 +13,7 @@ import io.groundwork.controller.engine.Playbook;
 import io.groundwork.controller.engine.PlaybookReader;
 import io.groundwork.controller.engine.PlaybookReader.PlaybookException;
 import io.groundwork.controller.engine.RunInputs;
+import io.groundwork.controller.engine.SettledSettings;
 import io.groundwork.controller.engine.Ticker;
 import io.groundwork.controller.report.DebugLog;
 import io.groundwork.controller.report.DownloadProgress;
@@ -84,7 +85,8 @@ final class RunFactory {
         archives.ofHosts,
         Ticker.REAL,
         report,
-        run);
+        run,
+        new SettledSettings());
   }
 
   private static Connector connector(

@@ -89,12 +89,12 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
     if (mode == Mode.ARCHIVE) {
       return new ClusterReader(context).read(Access.WATCH);
     }
-    Inventory all = context.runInputs().inventory();
     Inventory selected = selected(context);
     if (selected.hosts().isEmpty()) {
       throw noService();
     }
     PlanContext part = new ClusterReader(context, selected).readPart(Access.WATCH);
+    Inventory all = context.runInputs().inventory();
     Set<String> unread = new TreeSet<>(all.hosts().keySet());
     unread.removeAll(part.facts().keySet());
     return new PlanContext(all, part.facts(), Map.of(), unread);

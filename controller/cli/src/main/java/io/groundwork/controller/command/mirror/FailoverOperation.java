@@ -45,9 +45,8 @@ public record FailoverOperation(String name, Kind kind, boolean dryRun, UserCons
 
   @Override
   public void run(RunContext context) {
-    Inventory inventory = context.runInputs().inventory();
-
     MirrorRun run = MirrorRun.connect(context, name, dryRun);
+    Inventory inventory = context.runInputs().inventory();
     ChangeReview review = new ChangeReview(context, ChangingCommand.FAILOVER);
     review.identify(run.hosts());
     Workers workers = run.workers();

@@ -190,7 +190,7 @@ final class SourceRun {
       throws IOException {
     RunInputs first = outer.context().runInputs();
     RunInputs inputs =
-        first.withInventory(source).withEvents(event -> forward(event, first.events()));
+        first.ofOtherCluster(source).withEvents(event -> forward(event, first.events()));
     RunScope scope =
         RunScope.of(
             source,

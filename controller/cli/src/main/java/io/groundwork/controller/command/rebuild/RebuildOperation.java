@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,13 +83,17 @@ public final class RebuildOperation implements Operation {
 
   @Override
   public void run(RunContext context) {
-    Inventory all = context.runInputs().inventory();
-    Host host = HostArgument.require(all, "--host", name);
-    HostKeyProof proof = new HostKeyProof(host, options.fingerprint(), all.file());
+    Inventory listed = context.runInputs().inventory();
+    Host host = HostArgument.require(listed, "--host", name);
+    HostKeyProof proof = new HostKeyProof(host, options.fingerprint(), listed.file());
     Comparison compared = keys.compare(host);
     proof.refusal(compared).ifPresent(context::refuse);
-    Inventory others = all.filter(other -> !other.name().equals(name));
-    Map<String, Facts> facts = new LinkedHashMap<>(connect(context, others).facts());
+    Predicate<Host> isOther = other -> !other.name().equals(name);
+    Map<String, Facts> facts =
+        new LinkedHashMap<>(connect(context, listed.filter(isOther)).facts());
+    Inventory all = context.runInputs().inventory();
+    Inventory others = all.filter(isOther);
+    host = HostArgument.require(all, "--host", name);
     PlanContext rest = new ClusterReader(context.withInventory(others)).withArchives(facts);
     ChangeReview review =
         new ChangeReview(context, ChangingCommand.REBUILD, Target.of(context, Set.of(name)));
@@ -121,6 +126,9 @@ public final class RebuildOperation implements Operation {
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
+    // The only member of a cluster settles the run's settings itself.
+    all = context.runInputs().inventory();
+    host = HostArgument.require(all, "--host", name);
     if (!CloneCleanup.clearIfClone(context, review, host, facts, options)) {
       return;
     }

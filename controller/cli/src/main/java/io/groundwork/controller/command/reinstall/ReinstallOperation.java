@@ -31,6 +31,7 @@ import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,8 +50,9 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
   public void run(RunContext context) {
     Inventory inventory = context.runInputs().inventory();
     keys.validate(inventory);
-    Host away = new RecordSearch(context, keys, !options.dryRun()).findAway().orElse(null);
-    PlanContext hosts = connect(context, away);
+    Optional<Host> listed = new RecordSearch(context, keys, !options.dryRun()).findAway();
+    PlanContext hosts = connect(context, listed.orElse(null));
+    Host away = listed.map(Host::name).map(hosts.inventory().hosts()::get).orElse(null);
     ReinstallRecord found = ReinstallRecord.newest(hosts.facts(), context::refuse);
     requireUnchanged(context, hosts, found);
     RecordCopies copies = new RecordCopies(context, found);
@@ -137,7 +139,7 @@ public record ReinstallOperation(ReinstallOptions options, NewHostKeys keys) imp
           "Run the command again when all answer. If another operator has reinstalled them, confirm one with --host-key HOST=FINGERPRINT; a dry run accepts no key.");
     }
     return new PlanContext(
-        all,
+        context.runInputs().inventory(),
         reached.facts(),
         reader.withArchives(reached.facts()).archives(),
         away == null ? Set.of() : Set.of(away.name()));

@@ -177,22 +177,26 @@ public final class RemoveOperation implements Operation {
     if (removeOptions.dataDeletionConsent() != null) {
       removeOptions.dataDeletionConsent().requireHostName(removeOptions.host());
     }
-    HostRemoval removal =
-        reachability == null
-            ? HostRemoval.of(context.runInputs(), removeOptions.host(), role)
-            : HostRemoval.gone(context.runInputs(), removeOptions.host());
+    HostRemoval removal = removal(context);
     refuseLimits(context);
     if (reachability == null) {
       PlanContext all = connectAll(context, context, removal.host());
       if (!all.facts().containsKey(removal.name())) {
         throw new RunAbortedException(removal.name() + " cannot be reached");
       }
-      return new LiveHost(context, removal, all, removeOptions.dataDeletionConsent());
+      return new LiveHost(context, removal(context), all, removeOptions.dataDeletionConsent());
     }
     HostGoneCheck.requireSilent(context, reachability, removal.host());
     removal.requireDispensable(context, null, DeadHost.next(removal));
-    return new DeadHost(
-        context, removal, connectAll(context, removal.others(context), removal.host()));
+    PlanContext others = connectAll(context, removal.others(context), removal.host());
+    return new DeadHost(context, removal(context), others);
+  }
+
+  /** Returns the removal for the run's inventory, which changes when the cluster is read. */
+  private HostRemoval removal(RunContext context) {
+    return reachability == null
+        ? HostRemoval.of(context.runInputs(), removeOptions.host(), role)
+        : HostRemoval.gone(context.runInputs(), removeOptions.host());
   }
 
   private PlanContext connectAll(RunContext context, RunContext connecting, Host leaving) {

@@ -126,6 +126,7 @@ class OperatorFilesTest {
         components:
           jdk: {archive: jdk.tar.gz}
           kafka: {version: 4.4.0, archive: "https://example.test/kafka.tgz"}
+          security: {encryption: none}
           kafka-connect:
             mirrors:
               prod: {from: {inventory: hosts.yaml, user: ops}, topics: [a]}

@@ -77,7 +77,7 @@ class HostCleanupTest {
     assertThat(hostRemoval.componentsToRemove().components())
         .containsExactly("jdk", "kafka", "zookeeper");
     assertThat(hostRemoval.remaining().hosts().get("node4").settings())
-        .containsOnlyKeys("agent", "baseline", "hosts", "nfs");
+        .containsOnlyKeys("agent", "baseline", "hosts", "nfs", "security");
     assertThat(hostRemoval.remaining().with("kafka")).hasSize(3);
     assertThat(hostRemoval.left()).containsExactly("zookeeper", "kafka");
     assertThat(resources(false).filter(HostsFile.class::isInstance)).isEmpty();

@@ -1,9 +1,12 @@
 package io.groundwork.controller.engine.facts;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.controller.component.KeepsRunningSettings;
+import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.engine.RunContext;
+import io.groundwork.controller.engine.SettledSettings;
 import io.groundwork.controller.engine.facts.ChangeableHosts.Absence;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.Session;
@@ -22,7 +25,8 @@ import java.util.function.Predicate;
  *   <li>{@link #forChange} also leaves out the hosts that must not change.
  * </ul>
  *
- * <p>The reader keeps no state. The sessions belong to the {@link RunContext}.
+ * <p>Each of them may {@linkplain SettledSettings settle} settings, and so change the run's
+ * inventory. The reader keeps no state. The sessions belong to the {@link RunContext}.
  */
 public final class ClusterReader {
   private final RunContext context;
@@ -44,18 +48,33 @@ public final class ClusterReader {
    * no archives.
    */
   public PlanContext read(Access access) {
-    return gather(access, copy -> access != Access.DESCRIBE);
+    return read(access, Purpose.KEEP_CLUSTER);
+  }
+
+  private PlanContext read(Access access, Purpose purpose) {
+    return gather(access, purpose, copy -> access != Access.DESCRIBE);
   }
 
   /** Reads as {@link #read} does, but keeps a cloned machine whose original is outside the part. */
   public PlanContext readPart(Access access) {
-    return gather(access, copy -> copy.state() != ClonedMachine.OriginalState.UNLISTED);
+    return gather(
+        access, Purpose.KEEP_CLUSTER, copy -> copy.state() != ClonedMachine.OriginalState.UNLISTED);
   }
 
-  private PlanContext gather(Access access, Predicate<ClonedMachine> isLeftOut) {
+  private PlanContext gather(Access access, Purpose purpose, Predicate<ClonedMachine> isLeftOut) {
     PlanContext reached = new GatherFacts(context, access, whole).gather(isLeftOut);
     context.hostOutcomes().markUnreachable(reached.unreachable());
-    return reached;
+    SettledSettings settled = context.runInputs().settled();
+    settled.settle(
+        context.components(KeepsRunningSettings.class),
+        new PlanContext(whole, reached.facts(), Map.of()),
+        purpose);
+    Inventory part = settled.applyTo(reached.inventory());
+    if (part.equals(reached.inventory())) {
+      return reached;
+    }
+    return new GatherFacts(context, access, settled.applyTo(whole))
+        .complete(new PlanContext(part, reached.facts(), Map.of(), reached.unreachable()));
   }
 
   /**
@@ -66,7 +85,7 @@ public final class ClusterReader {
    */
   public ClusterReading forPlan(Access access) {
     ResolveArchives archives = new ResolveArchives(context);
-    PlanContext reached = new HungMembers(context, read(access)).find();
+    PlanContext reached = new HungMembers(context, read(access, Purpose.FOLLOW_INVENTORY)).find();
     if (!reached.facts().isEmpty()) {
       reached.unreachable().forEach(this::reportUnchecked);
     }
@@ -88,14 +107,23 @@ public final class ClusterReader {
    * @throws RunAbortedException if the run must end here; the reason has been reported
    */
   public ClusterReading forChange(Access access, Absence absence) {
+    return forChange(access, absence, Purpose.KEEP_CLUSTER);
+  }
+
+  private ClusterReading forChange(Access access, Absence absence, Purpose purpose) {
     ResolveArchives archives = new ResolveArchives(context);
-    PlanContext reached = new HungMembers(context, read(access)).find();
+    PlanContext reached = new HungMembers(context, read(access, purpose)).find();
     ChangeableHosts changeable =
         new ChangeableHosts(context, absence, access.toleratesFailedDisks());
     PlanContext hosts = changeable.select(reached, archives.finish(reached.facts().keySet()));
     changeable.reportAbsent(hosts.unreachable());
     return new ClusterReading(
         context, withArchives(reached, hosts.archives()), hosts, changeable::withoutLost);
+  }
+
+  /** Reads as {@link #forChange} does, for the one command that applies every edit. */
+  public ClusterReading forInstall() {
+    return forChange(Access.REPAIR, Absence.REPAIR, Purpose.FOLLOW_INVENTORY);
   }
 
   /** Gathers the facts of the same hosts again, because the run has changed them. */

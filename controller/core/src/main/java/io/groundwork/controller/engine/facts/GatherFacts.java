@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.facts;
 
+import io.groundwork.agent.facts.FactAnswer;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.UnreadablePath;
@@ -142,6 +143,17 @@ public final class GatherFacts {
       facts.put(hostResult.host(), Objects.requireNonNull(hostResult.facts()));
     }
     return planContext.withFacts(facts);
+  }
+
+  /** Gathers the facts again if the inventory needs some that were not requested. */
+  PlanContext complete(PlanContext planContext) {
+    boolean lacksSome =
+        planContext.reached().stream()
+            .anyMatch(host ->
+                requests(runInputs.components().values(), whole, host).stream()
+                    .map(planContext.facts(host)::answer)
+                    .anyMatch(FactAnswer.NotRequested.class::isInstance));
+    return lacksSome ? refresh(planContext) : planContext;
   }
 
   private HostResult gatherFacts(Host host, Session session) {

@@ -67,6 +67,10 @@ public record ComponentChecks(RunContext context) {
 
   /** Checks the inventory against the facts of the machines. */
   List<Finding> requirements(PlanContext hosts) {
+    List<Finding> unstated = context.runInputs().settled().unstated();
+    if (!unstated.isEmpty()) {
+      return unstated;
+    }
     UnreadableParts parts = new UnreadableParts(context, hosts);
     return context.components().stream()
         .sorted(Comparator.comparing(Component::plansOthers))

@@ -91,6 +91,7 @@ final class ReviewRounds {
       if (!report(run(check, new IntendedChange.InCluster(hosts, false), target), setsAside)) {
         if (check == ReviewCheck.REQUIREMENTS
             && command == ChangingCommand.INSTALL
+            && context.runInputs().settled().unstated().isEmpty()
             && hosts.facts().values().stream()
                 .anyMatch(facts -> !new InstalledMachine(facts).isInstalled())) {
           // A new machine often has several obstacles, which should not cost one run each.

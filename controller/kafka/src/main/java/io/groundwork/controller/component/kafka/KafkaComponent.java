@@ -16,6 +16,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.KeepsRunningSettings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.MemberComponent;
@@ -82,7 +83,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
-public final class KafkaComponent implements MemberComponent, InstalledBrokerValues, DiskRelief {
+public final class KafkaComponent
+    implements MemberComponent, InstalledBrokerValues, DiskRelief, KeepsRunningSettings {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -104,6 +106,16 @@ public final class KafkaComponent implements MemberComponent, InstalledBrokerVal
   @Override
   public String cluster(Inventory inventory) {
     return KafkaTransitions.cluster(inventory);
+  }
+
+  @Override
+  public Optional<RunSettings> runSettings(PlanContext hosts, Purpose purpose) {
+    return new RunningEncryption(hosts, purpose).settings();
+  }
+
+  @Override
+  public boolean keepsListeners(Host host) {
+    return KeptListeners.of(host).isPresent();
   }
 
   @Override

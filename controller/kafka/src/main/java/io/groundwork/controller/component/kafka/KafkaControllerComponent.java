@@ -82,6 +82,11 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   }
 
   @Override
+  public boolean keepsListeners(Host host) {
+    return Controllers.keptListener(host) != null;
+  }
+
+  @Override
   public boolean isQuorum() {
     return true;
   }

@@ -35,6 +35,11 @@ final class CertificateExpiry {
         request(GivenCertificates.PATH));
   }
 
+  /** Checks whether a host has a service's certificate. */
+  static boolean isInstalled(Facts facts, HostIdentity identity) {
+    return facts.hasLine(request(identity.keyPath()));
+  }
+
   /** Checks the files of a host. */
   static void check(PlanContext planContext, Host host, HostIdentity identity, Findings findings) {
     Facts facts = planContext.facts(host);

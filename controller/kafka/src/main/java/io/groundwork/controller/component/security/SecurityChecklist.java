@@ -48,6 +48,11 @@ public final class SecurityChecklist implements Checklist {
       Check.of(
           "clients-root",
           "warning: a broker's next certificate from [your own CA](docs/guides/certificates.md) has a root that the installed `authority.crt` lacks");
+  public static final Check ENCRYPTION =
+      Check.of(
+          "encryption",
+          "the inventory does not state `security.encryption`, and [the default](docs/guides/security.md#switch-tls-on-in-a-serving-cluster) would change the cluster's, or delete its users");
+
   public static final Check KAFKA_RIGHTS =
       Check.of("kafka-rights", "warning: a new ACL matches no topic")
           .reportedBy("`plan`, `install`");

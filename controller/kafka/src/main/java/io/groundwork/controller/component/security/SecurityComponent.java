@@ -7,6 +7,7 @@ import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.LiveStages;
+import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -58,7 +59,16 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
 
   @Override
   public ComponentSchema schema() {
-    return new ComponentSchema(NAME, SecuritySettings.class, false, true, List.of());
+    return new ComponentSchema(
+        NAME, SecuritySettings.class, false, true, List.of(), SecurityComponent::isDefault);
+  }
+
+  /** A ZooKeeper without Kafka serves other programs, to which Groundwork gives no certificates. */
+  private static boolean isDefault(Inventory inventory) {
+    return !inventory.with(BROKER).isEmpty()
+        && MemberComponent.ALL.stream()
+            .noneMatch(member ->
+                inventory.with(member.schema().name()).stream().anyMatch(member::keepsListeners));
   }
 
   /** Returns none if this machine lacks the key: a log must be readable without the CA's folder. */
@@ -115,10 +125,18 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     GivenCertificates.of(inventory)
         .ifPresent(given ->
             settings.check(host -> host.has(BROKER) ? given.check(host) : null, "certificates"));
+    if (!reservesPorts(inventory)) {
+      return;
+    }
     for (String key :
         List.of("scram_port", "certificate_port", "controller_port", "zookeeper_port")) {
       settings.check(host -> conflict(inventory, host, key), key);
     }
+  }
+
+  @Override
+  public boolean reservesPorts(Inventory inventory) {
+    return SecuritySettings.wanted(inventory).isEncrypted();
   }
 
   private static @Nullable Violation conflict(Inventory inventory, Host host, String setting) {
@@ -197,7 +215,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
   @Override
   public void preflight(PlanContext planContext, Findings findings) {
     List<Host> hosts = planContext.hostsWith(NAME);
-    if (hosts.isEmpty()) {
+    if (hosts.stream().allMatch(host -> EncryptedServices.of(host).isEmpty())) {
       return;
     }
     AuthorityCheck authority = AuthorityCheck.of(planContext, findings);
@@ -256,7 +274,9 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     List<Path> files = new ArrayList<>();
     for (Host host : inventory.with(NAME)) {
       SecuritySettings settings = host.settings(NAME, SecuritySettings.class);
-      files.add(AuthorityFolder.of(inventory).path());
+      if (SecuritySettings.wanted(inventory).isEncrypted() || AuthorityFolder.of(inventory).exists()) {
+        files.add(AuthorityFolder.of(inventory).path());
+      }
       Stream.of(
               Optional.ofNullable(settings.certificates()),
               Optional.ofNullable(settings.oauth()).map(OAuthSettings::authority),

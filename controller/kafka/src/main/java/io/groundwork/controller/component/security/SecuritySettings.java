@@ -11,6 +11,7 @@ import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +20,14 @@ public record SecuritySettings(
     @Setting(
             doc =
                 "required: connections use TLS, and clients need an account. both: clients can"
-                    + " also use their topics without a login, until all have moved. none: no TLS.",
-            required = true)
+                    + " also use their topics without a login, until all have moved. none: no TLS."
+                    + " Default: required; a cluster that runs with less must state it.")
         @OnChange(
             value = DEPENDS,
             note =
-                "Several restarts. Refused while clients use a port that would close, and if the whole block is removed from an encrypted cluster.",
+                "Several restarts. Refused while clients use a port that would close.",
             see = "docs/guides/security.md#switch-tls-on-in-a-serving-cluster")
-        Encryption encryption,
+        @Nullable Encryption encryption,
     @Setting(
             doc =
                 "Folder of the certificate authority (CA). The first install creates it;"
@@ -173,6 +174,11 @@ public record SecuritySettings(
     Encryption(EncryptionStage stage) {
       this.stage = stage;
     }
+
+    /** Returns the stage in which a cluster with this setting rests. */
+    public EncryptionStage stage() {
+      return stage;
+    }
   }
 
   /** Returns the mechanisms that brokers offer, in a fixed order. */
@@ -189,9 +195,15 @@ public record SecuritySettings(
 
   /** Returns the stage that the inventory asks for. */
   public static EncryptionStage wanted(Inventory inventory) {
+    return inventory.with(NAME).isEmpty()
+        ? EncryptionStage.OFF
+        : stated(inventory).orElse(Encryption.REQUIRED).stage;
+  }
+
+  /** Returns the encryption that the inventory states; empty if it leaves it to the default. */
+  public static Optional<Encryption> stated(Inventory inventory) {
     return inventory.with(NAME).stream()
-        .findFirst()
-        .map(host -> host.settings(NAME, SecuritySettings.class).encryption().stage)
-        .orElse(EncryptionStage.OFF);
+        .flatMap(host -> Stream.ofNullable(of(host).encryption()))
+        .findFirst();
   }
 }

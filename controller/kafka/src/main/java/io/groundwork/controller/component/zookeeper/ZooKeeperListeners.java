@@ -101,6 +101,13 @@ public record ZooKeeperListeners(
     return ports;
   }
 
+  /** Returns the stages that the members were last started in. */
+  public static List<EncryptionStage> startedStages(PlanContext planContext) {
+    return planContext.hostsWith(ZooKeeper.NAME).stream()
+        .flatMap(host -> Stream.ofNullable(stage(planContext.facts(host))))
+        .toList();
+  }
+
   /** Returns what must be known of each member's host. */
   static List<FileLines> requests() {
     return List.of(IS_ENCRYPTED, IS_PREFERRED, IS_PLAIN);

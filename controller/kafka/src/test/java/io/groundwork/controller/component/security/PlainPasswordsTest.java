@@ -66,6 +66,8 @@ class PlainPasswordsTest {
   @Test
   void withoutTlsThePasswordsAreDeleted() {
     installPasswords();
+    String key = new HostIdentity("kafka").keyPath();
+    cluster.facts("node1").file(key, cluster.file(key, "kafka", "node1").content());
     cluster.set(SECURITY + "encryption", "none");
 
     assertThat(properties()).doesNotContain("sasl", "config.providers");

@@ -122,7 +122,7 @@ class EncryptedEnsembleTest {
     encryption("none");
     String cfg = zooCfg();
     String properties = serverProperties();
-    cluster.remove("/components/security");
+    cluster.set("/components/security/default_quota", "{write: 1MB/s}");
     assertThat(zooCfg()).isEqualTo(cfg).doesNotContain("ssl");
     assertThat(serverProperties()).isEqualTo(properties).doesNotContain("ssl");
   }

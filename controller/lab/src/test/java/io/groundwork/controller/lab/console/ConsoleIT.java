@@ -52,7 +52,7 @@ class ConsoleIT {
 
   ConsoleIT(Lab lab) {
     this.lab = lab;
-    this.inventory = lab.directory().resolve("hosts.yaml").toString();
+    this.inventory = lab.kafka4Inventory().write().toString();
   }
 
   @BeforeEach

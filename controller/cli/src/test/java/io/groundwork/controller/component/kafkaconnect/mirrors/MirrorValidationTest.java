@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,20 @@ class MirrorValidationTest {
   private final HostsYaml standby = HostsYaml.read(Path.of("../inventory/examples/standby.yaml"));
   private final HostsYaml source =
       HostsYaml.read(Path.of("../inventory/examples/three-nodes.yaml"));
+
+  @BeforeEach
+  void openTheSource() {
+    source.set("/components/security", "{encryption: none}");
+    standby.remove(MIRRORS + "lab/from/user");
+  }
+
+  @Test
+  void aSourceThatStatesNoEncryptionIsStillReadWithoutAUser() throws IOException {
+    source.remove("/components/security");
+
+    assertThat(problems())
+        .isEqualTo("mirror lab has no from.user, and lab does not state security.encryption");
+  }
 
   private String problems() throws IOException {
     Files.write(folder.resolve("three-nodes.yaml"), Files.readAllBytes(source.write()));

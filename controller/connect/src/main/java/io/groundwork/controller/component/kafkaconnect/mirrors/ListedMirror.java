@@ -183,7 +183,11 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
   private LoadResult load(String file, String... neededSecrets) {
     return InventoryLoader.load(
         path(file),
-        Components.of(inventory).stream().map(Component::schema).toList(),
+        Components.of(inventory).stream()
+            .map(Component::schema)
+            // A mirror without a user reads an open source, whose inventory may not state that yet.
+            .map(schema -> settings.from().user() == null ? schema.withoutDefault() : schema)
+            .toList(),
         SecretSource.ofThisMachine(),
         inventory.programs(),
         neededSecrets);

@@ -200,6 +200,14 @@ public final class MirrorValidation {
             "has an adopted source with logins of its own",
             "write from: {brokers: ADDRESSES, client: FILE}",
             "from");
+      } else if (source.with(SecuritySettings.NAME).isEmpty()
+          && KeptListeners.of(broker).isEmpty()) {
+        report(
+            Violation.warning(
+                "mirror %s has no from.user, and %s does not state security.encryption"
+                    .formatted(mirror.name(), source.cluster()),
+                "if that cluster is open, state encryption: none there; otherwise add a user there, and name it here"),
+            "from");
       }
       AnonymousSettings.of(source)
           .ifPresent(rights -> checkRights(source, AnonymousSettings.USER, rights));

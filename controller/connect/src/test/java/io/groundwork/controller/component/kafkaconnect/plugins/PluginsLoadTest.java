@@ -187,11 +187,11 @@ class PluginsLoadTest {
         new ArchiveFile(
             "shop.zip", "sha256", "ab", 1, 1, "", Map.of(ArchiveInfo.NEEDED_JAVA, "21")));
     Findings findings = new Findings();
+    PlanContext hosts = cluster.hosts.planContext();
 
     new KafkaConnectComponent()
         .preflight(
-            new PlanContext(
-                cluster.hosts.inventory(), cluster.hosts.planContext().facts(), archives),
+            new PlanContext(hosts.inventory(), hosts.facts(), archives),
             findings);
 
     assertThat(FindingText.problems(FindingText.errors(findings.all())))

@@ -22,6 +22,7 @@ public final class PortConflict {
       Inventory inventory, Host host, String component, int port, UnaryOperator<String> hint) {
     return Components.of(inventory).stream()
         .filter(c -> !c.schema().name().equals(component) && host.has(c.schema().name()))
+        .filter(c -> c.reservesPorts(inventory))
         .flatMap(c ->
             c.requirements(inventory, host).ports().stream()
                 .filter(other -> other.first() <= port && port <= other.last())

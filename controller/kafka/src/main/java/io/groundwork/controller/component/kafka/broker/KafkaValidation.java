@@ -39,7 +39,7 @@ public final class KafkaValidation {
   public static void check(Inventory inventory, Problems problems) {
     SettingProblems settings = new SettingProblems(inventory, problems, Broker.NAME);
     settings.check(h -> version(of(h)), "version");
-    settings.check(KafkaValidation::security, "version");
+    settings.check(host -> security(inventory, host), "version");
     settings.check(h -> SettingRules.digests(of(h).sha512(), of(h).sha256()), "archive");
     settings.check(
         h -> BrokerHeap.check(of(h).heap(), of(h).properties(), of(h).adopted()), "heap");
@@ -84,13 +84,13 @@ public final class KafkaValidation {
   }
 
   /** Older releases lack what the certificates, accounts and quotas need. */
-  private static @Nullable Violation security(Host host) {
+  private static @Nullable Violation security(Inventory inventory, Host host) {
     return of(host).adopted()
-            && host.has(SecuritySettings.NAME)
+            && SecuritySettings.wanted(inventory).isEncrypted()
             && !of(host).version().atLeast("3.5")
         ? new Violation(
             "components.security does not support Kafka " + of(host).version(),
-            "first upgrade to 3.9.2, then add it")
+            "set encryption: none until you have upgraded to 3.9.2")
         : null;
   }
 

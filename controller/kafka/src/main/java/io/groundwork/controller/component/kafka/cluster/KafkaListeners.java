@@ -64,8 +64,12 @@ public record KafkaListeners(
     return planContext.once(READ);
   }
 
-  private static KafkaListeners read(PlanContext planContext) {
-    EncryptionStage wanted = SecuritySettings.wanted(planContext.inventory());
+  /** Returns the stages that the brokers and controllers were last started in. */
+  public static List<EncryptionStage> startedStages(PlanContext planContext) {
+    return processes(planContext).stream().flatMap(each -> Stream.ofNullable(stage(each))).toList();
+  }
+
+  private static List<RunningProcess> processes(PlanContext planContext) {
     List<RunningProcess> processes = new ArrayList<>();
     for (Host host : planContext.inventory().hosts().values()) {
       Facts facts = planContext.facts().getOrDefault(host.name(), Facts.NONE);
@@ -76,8 +80,13 @@ public record KafkaListeners(
         processes.add(RunningProcess.ofController(facts));
       }
     }
-    List<EncryptionStage> members =
-        processes.stream().flatMap(each -> Stream.ofNullable(stage(each))).toList();
+    return processes;
+  }
+
+  private static KafkaListeners read(PlanContext planContext) {
+    EncryptionStage wanted = SecuritySettings.wanted(planContext.inventory());
+    List<RunningProcess> processes = processes(planContext);
+    List<EncryptionStage> members = startedStages(planContext);
     boolean isEncrypted = members.stream().anyMatch(EncryptionStage::isEncrypted);
     if (isEncrypted && planContext.inventory().with(SecuritySettings.NAME).isEmpty()) {
       throw new InvalidInputException(

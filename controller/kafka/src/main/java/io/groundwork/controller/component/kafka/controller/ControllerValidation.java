@@ -60,7 +60,7 @@ public final class ControllerValidation {
           Violation refused = SettingRules.property(name, ours(inventory, h));
           return refused == null ? ignored.check(h, of(h).properties(), name) : refused;
         });
-    settings.check(ControllerValidation::listener, "properties", "listeners");
+    settings.check(host -> listener(inventory, host), "properties", "listeners");
     if (!inventory.with(Broker.NAME).isEmpty()) {
       KafkaProperties.check(
           inventory,
@@ -105,16 +105,16 @@ public final class ControllerValidation {
     return ours;
   }
 
-  private static @Nullable Violation listener(Host host) {
+  private static @Nullable Violation listener(Inventory inventory, Host host) {
     Map<String, String> properties = of(host).properties();
     if (!properties.containsKey("listeners")) {
       return null;
     }
     ControllerListener kept = Controllers.keptListener(host);
-    if (kept != null && host.has(SecuritySettings.NAME)) {
+    if (kept != null && SecuritySettings.wanted(inventory).isEncrypted()) {
       return new Violation(
           "components.security cannot protect a listener that is kept as it is",
-          "remove components.security");
+          "set encryption: none");
     }
     String name = ControllerListener.name(properties);
     return kept == null || kept.bound().port() != of(host).port()

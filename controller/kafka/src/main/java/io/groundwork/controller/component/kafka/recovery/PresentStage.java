@@ -77,7 +77,7 @@ public record PresentStage(PlanContext hosts) {
       }
     }
     for (Host host : ZooKeeper.futureMembers(hosts)) {
-      kept = kept.with(kept.hosts().getOrDefault(host.name(), host).postponing(ZooKeeper.NAME));
+      kept = kept.with(kept.hosts().getOrDefault(host.name(), host).without(ZooKeeper.NAME));
     }
     return kept;
   }

@@ -1,0 +1,34 @@
+package io.groundwork.controller.component;
+
+import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.inventory.Host;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A component with settings that a run must not change in passing, because the inventory does not
+ * state them, or because the run is a repair. The run then works with what the cluster has.
+ */
+public interface KeepsRunningSettings extends Component {
+  /** What a run does with the inventory. */
+  enum Purpose {
+    /** It installs the inventory, or compares the hosts with it. */
+    FOLLOW_INVENTORY,
+    /** It repairs or operates the cluster as it is. */
+    KEEP_CLUSTER
+  }
+
+  /**
+   * The settings of one run.
+   *
+   * @param ofHost gives a host of the inventory these settings; applying it twice changes nothing
+   * @param unstated errors that name what the inventory must state before the run starts a service
+   */
+  record RunSettings(UnaryOperator<Host> ofHost, List<Finding> unstated) {
+    public static final RunSettings AS_LISTED = new RunSettings(host -> host, List.of());
+  }
+
+  /** Returns the settings of a run; empty if the hosts that it has read do not show the cluster. */
+  Optional<RunSettings> runSettings(PlanContext hosts, Purpose purpose);
+}
