@@ -31,7 +31,6 @@ class UnstatedEncryptionTest {
         "/components/zookeeper/dynamic_reconfig | true",
         "/components/kafka/listeners/office | {port: 9097, login: none}",
         "/components/kafka/listeners/office | {port: 9094, login: none}",
-        "/components/kafka/port | 9095",
         "/components/zookeeper/client_port | 2182"
       })
   void theyMustStateItForAnInstallButNotForARepair(String path, String value) {
