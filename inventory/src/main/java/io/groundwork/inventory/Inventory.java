@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param content what the files say, for a comparison with earlier inventories
  * @param reinstated the users whose retired password the command line asks for
  * @param keepsStages whether the run leaves a migration or a change of TLS where it stands
+ * @param keepsAccess whether the run leaves clients without a login what they have with encryption:
+ *     both, although install would limit them
  * @param bundle the folder that replaces all downloads
  */
 public record Inventory(
@@ -34,6 +36,7 @@ public record Inventory(
     InventoryContent content,
     Set<String> reinstated,
     boolean keepsStages,
+    boolean keepsAccess,
     @Nullable Path bundle) {
 
   public Inventory {
@@ -48,7 +51,7 @@ public record Inventory(
       List<Secret> secrets,
       SecretPrograms programs,
       InventoryContent content) {
-    this(file, cluster, hosts, secrets, programs, content, Set.of(), false, null);
+    this(file, cluster, hosts, secrets, programs, content, Set.of(), false, false, null);
   }
 
   /** Creates an inventory that may not run programs. */
@@ -61,7 +64,7 @@ public record Inventory(
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
     return new Inventory(
-        file, cluster, left, secrets, programs, content, reinstated, keepsStages, bundle);
+        file, cluster, left, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
@@ -69,7 +72,7 @@ public record Inventory(
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
     return new Inventory(
-        file, cluster, all, secrets, programs, content, reinstated, keepsStages, bundle);
+        file, cluster, all, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
   }
 
   /** Returns the inventory with each host changed; this one if none differs. */
@@ -79,25 +82,33 @@ public record Inventory(
     return all.equals(hosts)
         ? this
         : new Inventory(
-            file, cluster, all, secrets, programs, content, reinstated, keepsStages, bundle);
+            file, cluster, all, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
   }
 
   /** Returns the inventory in which these users get their retired password back. */
   public Inventory reinstating(Set<String> users) {
     return new Inventory(
-        file, cluster, hosts, secrets, programs, content, users, keepsStages, bundle);
+        file, cluster, hosts, secrets, programs, content, users, keepsStages, keepsAccess, bundle);
   }
 
   /** Returns the inventory with {@link #keepsStages}. */
   public Inventory keepingStages() {
     return new Inventory(
-        file, cluster, hosts, secrets, programs, content, reinstated, true, bundle);
+        file, cluster, hosts, secrets, programs, content, reinstated, true, keepsAccess, bundle);
+  }
+
+  /** Returns the inventory with {@link #keepsAccess}. */
+  public Inventory keepingAccess() {
+    return keepsAccess
+        ? this
+        : new Inventory(
+            file, cluster, hosts, secrets, programs, content, reinstated, keepsStages, true, bundle);
   }
 
   public Inventory withBundle(@Nullable Path folder) {
     Path dir = folder == null ? null : folder.toAbsolutePath();
     return new Inventory(
-        file, cluster, hosts, secrets, programs, content, reinstated, keepsStages, dir);
+        file, cluster, hosts, secrets, programs, content, reinstated, keepsStages, keepsAccess, dir);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component;
 
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -24,9 +25,20 @@ public interface KeepsRunningSettings extends Component {
    *
    * @param ofHost gives a host of the inventory these settings; applying it twice changes nothing
    * @param unstated errors that name what the inventory must state before the run starts a service
+   * @param keepsAccess see {@link Inventory#keepsAccess}
    */
-  record RunSettings(UnaryOperator<Host> ofHost, List<Finding> unstated) {
+  record RunSettings(UnaryOperator<Host> ofHost, List<Finding> unstated, boolean keepsAccess) {
     public static final RunSettings AS_LISTED = new RunSettings(host -> host, List.of());
+
+    public RunSettings(UnaryOperator<Host> ofHost, List<Finding> unstated) {
+      this(ofHost, unstated, false);
+    }
+
+    /** Returns an inventory with these settings. */
+    public Inventory applyTo(Inventory inventory) {
+      Inventory changed = inventory.withHosts(ofHost);
+      return keepsAccess ? changed.keepingAccess() : changed;
+    }
   }
 
   /** Returns the settings of a run; empty if the hosts that it has read do not show the cluster. */

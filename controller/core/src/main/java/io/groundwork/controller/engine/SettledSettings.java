@@ -30,7 +30,7 @@ public final class SettledSettings {
             .runSettings(hosts, purpose)
             .ifPresent(settings -> {
               settled.put(component, settings);
-              change = change.andThen(inventory -> inventory.withHosts(settings.ofHost()));
+              change = change.andThen(settings::applyTo);
             });
       }
     }

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  *   <li>If the inventory states none, the run keeps the cluster's. An install is refused unless
  *       that is the default.
  *   <li>If it states less than the cluster has, a repair keeps the cluster's.
+ *   <li>With encryption: both, a repair neither limits clients without a login, nor closes
+ *       ZooKeeper's plaintext port.
  *   <li>A cluster that is open and stays open does without the component {@code security}, and so
  *       without a certificate authority, unless that has other work there.
  * </ul>
@@ -69,8 +71,13 @@ final class RunningEncryption {
         .allMatch(member -> hosts.hostsWith(member).isEmpty())) {
       return Optional.empty();
     }
-    return Optional.of(
-        SecuritySettings.stated(inventory).map(this::ofStated).orElseGet(this::ofDefault));
+    RunSettings settings =
+        SecuritySettings.stated(inventory).map(this::ofStated).orElseGet(this::ofDefault);
+    boolean keepsAccess =
+        purpose == Purpose.KEEP_CLUSTER
+            && (kafka.contains(EncryptionStage.PREFERRED)
+                || zookeeper.contains(EncryptionStage.PREFERRED));
+    return Optional.of(new RunSettings(settings.ofHost(), settings.unstated(), keepsAccess));
   }
 
   private RunSettings ofStated(Encryption stated) {

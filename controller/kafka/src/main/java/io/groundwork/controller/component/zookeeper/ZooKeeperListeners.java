@@ -84,9 +84,13 @@ public record ZooKeeperListeners(
           "Add it again. To switch TLS off, set components.security.encryption to none.");
     }
     EncryptionStage present = EncryptionStage.present(members, wanted);
+    boolean keepsPort =
+        planContext.inventory().keepsAccess()
+            && SecuritySettings.wanted(planContext.inventory()) == EncryptionStage.PREFERRED
+            && members.equals(Set.of(EncryptionStage.PREFERRED));
     return new ZooKeeperListeners(
         present,
-        planContext.inventory().keepsStages() ? present : wanted,
+        planContext.inventory().keepsStages() || keepsPort ? present : wanted,
         runningPorts(planContext, present));
   }
 

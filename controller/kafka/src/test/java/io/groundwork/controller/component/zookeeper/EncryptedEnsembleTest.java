@@ -11,6 +11,7 @@ import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.fixture.ConditionBuilder;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -18,6 +19,7 @@ import io.groundwork.controller.report.Event.Finding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -270,6 +272,18 @@ class EncryptedEnsembleTest {
         .contains("10.77.0.13:2182/kafka");
     assertThat(zooCfg()).contains("portUnification=false\n").doesNotContain("clientPort=2181");
     assertThat(splitRun("zookeeper")).singleElement().asString().contains("close the port");
+  }
+
+  @Test
+  void aRepairNeitherClosesNorOpensThePlaintextPort() {
+    encryption("both");
+    Supplier<EncryptionStage> repaired =
+        () -> ZooKeeperListeners.of(cluster.planContext(cluster.inventory().keepingAccess())).wanted();
+    running("CERTIFICATE://10.77.0.11:9095", OWN_KEY, "sslQuorum=true", "clientPort=2181");
+    assertThat(repaired.get()).isEqualTo(EncryptionStage.PREFERRED);
+
+    cluster.facts("node3").file(STARTED + "zookeeper.service" + CFG + "#clientPort=", "");
+    assertThat(repaired.get()).isEqualTo(EncryptionStage.REQUIRED);
   }
 
   @Test

@@ -100,7 +100,12 @@ public record KafkaListeners(
     if (planContext.inventory().keepsStages()) {
       return new KafkaListeners(present, present, presentRights, presentRights);
     }
-    return new KafkaListeners(present, wanted, presentRights, wantedRights);
+    boolean keepsRights =
+        planContext.inventory().keepsAccess()
+            && present == EncryptionStage.PREFERRED
+            && wanted == present;
+    return new KafkaListeners(
+        present, wanted, presentRights, keepsRights ? presentRights : wantedRights);
   }
 
   private static AnonymousRights rights(List<RunningProcess> processes) {

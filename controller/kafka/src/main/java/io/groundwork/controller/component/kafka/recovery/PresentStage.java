@@ -33,8 +33,6 @@ public record PresentStage(PlanContext hosts) {
   /** Checks whether the members have yet to reach the inventory's stage. */
   public boolean differs() {
     return changesEncryption()
-        || KafkaListeners.of(hosts).beginsToLimit()
-        || ZooKeeperListeners.of(hosts).present() != ZooKeeperListeners.wantedBy(hosts.inventory())
         || migrates()
         || looksUnmigrated()
         || ZooKeeper.switchesDynamicReconfig(hosts)

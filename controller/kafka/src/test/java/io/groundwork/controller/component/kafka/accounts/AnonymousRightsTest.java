@@ -7,9 +7,12 @@ import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.component.ClusteredComponent;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
+import io.groundwork.controller.component.KeepsRunningSettings.RunSettings;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.kafka.KafkaComponent;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
@@ -160,12 +163,31 @@ class AnonymousRightsTest {
     assertThat(review()).isEmpty();
   }
 
-  @Test
-  void aRecoveryLeavesTheLimitToInstall() {
-    startUnlimited();
+  private PlanContext runFor(Purpose purpose) {
+    RunSettings settings =
+        new KafkaComponent().runSettings(cluster.planContext(), purpose).orElseThrow();
+    return cluster.planContext(settings.applyTo(cluster.inventory()));
+  }
 
-    assertThat(new PresentStage(cluster.planContext()).differs()).isTrue();
-    assertThat(new PresentStage(cluster.planContext()).changesEncryption()).isFalse();
+  @Test
+  void aRepairLeavesTheLimitToInstall() {
+    startUnlimited();
+    PlanContext repair = runFor(Purpose.KEEP_CLUSTER);
+
+    assertThat(KafkaListeners.of(repair).steps()).isEmpty();
+    assertThat(new PresentStage(repair).differs()).isFalse();
+    assertThat(content(new KafkaComponent().phases(repair), "node2", Broker.PROPERTIES))
+        .contains(OPEN);
+    assertThat(KafkaListeners.of(runFor(Purpose.FOLLOW_INVENTORY)).beginsToLimit()).isTrue();
+  }
+
+  @Test
+  void aRepairKeepsALimitThatHasBegun() {
+    startUnlimited();
+    start("node3");
+
+    assertThat(KafkaListeners.of(runFor(Purpose.KEEP_CLUSTER)).wantedRights())
+        .isEqualTo(AnonymousRights.LISTED);
   }
 
   @Test
