@@ -35,4 +35,4 @@ commands:
   They create labs:
     [lab, demo]
   It does only what the user's own command does:
-    [exec]
+    [exec, kafka]

@@ -5,9 +5,11 @@ import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RecoveryQuery;
+import io.groundwork.agent.query.ToolQuery;
 import io.groundwork.probe.client.ClientErrors;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.KafkaAdmins;
+import io.groundwork.probe.client.KafkaClientProperties;
 import io.groundwork.probe.client.QueryDeadline;
 import io.groundwork.probe.login.KdcTime;
 import io.groundwork.probe.login.TicketLogins;
@@ -74,6 +76,7 @@ public final class QueryDispatcher {
   }
 
   private void addLogins() {
+    table.on(ToolQuery.KeptLogin.class, (q, time) -> KafkaClientProperties.ofMember(q.listener()));
     table.onUnchecked(LoginQuery.ForgedTokens.class, (q, time) -> TokenLogins.forged(q, time));
     table.onUnchecked(LoginQuery.RealToken.class, (q, time) -> TokenLogins.real(q, time));
     table.onUnchecked(LoginQuery.KdcClock.class, (q, time) -> KdcTime.compare(q));

@@ -72,7 +72,8 @@ public final class SystemCommands implements CommandRunner {
     return builder(argv).redirectErrorStream(true).start();
   }
 
-  static ProcessBuilder builder(List<String> argv) throws IOException {
+  /** Prepares a program with a clean environment and without input. */
+  public static ProcessBuilder builder(List<String> argv) throws IOException {
     TextEncoding.current().requireIntact(argv);
     String program = locate(argv.get(0));
     if (program == null) {

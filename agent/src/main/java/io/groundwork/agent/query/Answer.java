@@ -37,6 +37,7 @@ public sealed interface Answer
         ProcessWork,
         LogPage,
         ExecResult,
+        ToolAnswer,
         DamagedFiles,
         RecoveryAnswer,
         FormerMembers,

@@ -45,6 +45,7 @@ public sealed interface NodeQuery<A extends Answer>
         ProcessWork.Query,
         LogPage.Query,
         ExecResult.Query,
+        ToolQuery,
         DamagedFiles.Query,
         ServiceQuery,
         NodeQuery.Confirm,

@@ -1,6 +1,7 @@
 package io.groundwork.probe.client;
 
 import io.groundwork.agent.query.MemberLogin;
+import io.groundwork.agent.query.ToolAnswer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -101,6 +104,18 @@ public final class KafkaClientProperties {
     settings.put("metric.reporters", "");
     settings.put("enable.metrics.push", false);
     return settings;
+  }
+
+  /**
+   * Returns the login of this host's broker at a listener. Placeholders are filled in, because an
+   * unprivileged tool cannot read the files of the config providers.
+   */
+  public static ToolAnswer.Credentials ofMember(String listener) {
+    Map<String, String> settings = LocalMembers.THIS_HOST.clientSettings(listener);
+    Map<String, String> filled =
+        new HashMap<>(new AbstractConfig(new ConfigDef(), settings, false).originalsStrings());
+    filled.keySet().removeIf(name -> name.startsWith("config.providers"));
+    return new ToolAnswer.Credentials(filled);
   }
 
   /** Returns the settings for a client that logs in with a password. */

@@ -84,8 +84,9 @@ public final class CommandLineFactory {
       line.setUsageHelpWidth(Math.min(Terminal.columns(), WIDEST_HELP));
     }
     // Arguments such as curl's @FILE and df's -h are meant for the host.
-    boolean isExec = "exec".equals(CommandNames.command(List.of(args)));
-    line.setExpandAtFiles(!isExec).setStopAtPositional(isExec);
+    String typed = CommandNames.command(List.of(args));
+    boolean passesOn = "exec".equals(typed) || "kafka".equals(typed);
+    line.setExpandAtFiles(!passesOn).setStopAtPositional(passesOn);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);
@@ -141,6 +142,7 @@ public final class CommandLineFactory {
       case "status" -> new StatusCommand();
       case "logs" -> new LogsCommand();
       case "exec" -> new ExecCommand();
+      case "kafka" -> new KafkaCommand();
       case "console" -> new ConsoleCommand();
       case "restart" -> new RestartCommand();
       case "reboot" -> new RebootCommand();
@@ -249,6 +251,10 @@ public final class CommandLineFactory {
                     "--ask-sudo-password",
                     "--debug",
                     "--help")),
+            Map.entry(
+                "kafka",
+                Set.of(
+                    "--inventory", "--limit", "--no-color", "-v", "--ask-sudo-password", "--debug", "--help")),
             Map.entry("explain", Set.of("--output", "--no-color", "--help")),
             Map.entry("schema", Set.of("--help")),
             Map.entry("completion", Set.of("--help")),

@@ -198,6 +198,7 @@ public final class InstallCommand extends HostCommand {
     confirmed.recordData();
     RecoveryMarks.clearAfterInstall(context, change.plan().planContext());
     new EndpointReport(context).report(change.plan().planContext());
+    new EndpointReport(context).suggestCommands(change.plan().planContext(), options);
   }
 
   /** A playbook follows the gates of all components, but it may be what opens one. */

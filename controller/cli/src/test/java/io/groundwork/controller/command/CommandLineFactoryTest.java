@@ -106,6 +106,25 @@ class CommandLineFactoryTest {
     assertThat(output() + errors()).contains(why);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kafka,TOOL",
+    "kafka server-stop,Use one of these: acls",
+    "kafka storage format,not one of the client tools",
+    "kafka ../bin/topics,not one of the client tools",
+    "kafka topics --bootstrap-server=a:1,fills in the address",
+    "kafka console-consumer --consumer.config a,--as USER chooses the login",
+    "kafka topics --list -i a.yaml,must precede the tool",
+    "--only kafka kafka topics,Select brokers with --limit",
+    "kafka topics \ufffd,no text in your locale",
+    "kafka kafka-topics.sh --help,no inventory"
+  })
+  void badArgumentsOfKafkaAreNamedOnStderr(String arguments, String why) {
+    assertThat(run(arguments.split(" ", -1))).isEqualTo(5);
+    assertThat(errors()).contains(why);
+    assertThat(output()).isEmpty();
+  }
+
   @Test
   void anUnknownOptionIsAnErrorWithASuggestion() {
     assertThat(run("plan", "--inventroy", "x")).isEqualTo(5);

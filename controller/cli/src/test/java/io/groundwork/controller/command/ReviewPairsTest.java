@@ -74,6 +74,7 @@ class ReviewPairsTest {
           "status",
           "logs",
           "exec",
+          "kafka",
           "console",
           "validate",
           "bundle",

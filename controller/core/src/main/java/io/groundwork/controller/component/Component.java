@@ -168,6 +168,11 @@ public interface Component {
     return List.of();
   }
 
+  /** Returns the commands with which users can try the finished cluster, in their order. */
+  default List<FirstCommand> firstCommands(Inventory inventory) {
+    return List.of();
+  }
+
   /** Returns the endpoints of the finished cluster for display, one line each. */
   default List<String> endpoints(PlanContext planContext) {
     return List.of();

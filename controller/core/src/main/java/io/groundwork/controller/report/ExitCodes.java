@@ -29,7 +29,8 @@ public final class ExitCodes {
 
   /** Takes an event into account. */
   public void add(Event event) {
-    code = worse(code, of(event));
+    // Once a tool has run, the hosts that were tried before do not count.
+    code = event instanceof RunEvent.ToolEnded tool ? tool.exit() : worse(code, of(event));
   }
 
   public int code() {

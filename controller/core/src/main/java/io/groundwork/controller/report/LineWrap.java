@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 
 /** Breaks long lines between words, so that they stay readable on a narrow terminal. */
 final class LineWrap {
+  /** Begins a line for a shell, which stays whole so that it can be copied. */
+  static final String PROMPT = "$ ";
+
   /** Indentation of the continuation lines of a paragraph. */
   private static final String INDENT = "  ";
 
@@ -44,7 +47,7 @@ final class LineWrap {
     List<String> lines = new ArrayList<>();
     for (String line : text.split("\n", -1)) {
       Matcher label = LABEL.matcher(line);
-      if (width(line) <= columns) {
+      if (width(line) <= columns || line.startsWith(PROMPT)) {
         lines.add(line);
       } else if (label.lookingAt()) {
         lines.add(hanging(label.group(), line.substring(label.end()), columns));

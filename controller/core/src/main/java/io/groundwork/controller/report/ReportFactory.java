@@ -48,6 +48,8 @@ public final class ReportFactory {
     CONSOLE,
     LOGS,
     EXEC,
+    /** Runs a tool, which has stdout for itself. */
+    KAFKA,
     VALIDATE,
     ADOPT,
     KUBECONFIG,
@@ -59,7 +61,7 @@ public final class ReportFactory {
     /** Returns whether runs of this kind write a log. */
     boolean logged() {
       return switch (this) {
-        case INSTALL, RESTART, STOP, START, PLAN, PLAN_OVERVIEW, VERIFY, CHECK, EXEC -> true;
+        case INSTALL, RESTART, STOP, START, PLAN, PLAN_OVERVIEW, VERIFY, CHECK, EXEC, KAFKA -> true;
         case FACTS,
             STATUS,
             WATCH,
@@ -195,6 +197,7 @@ public final class ReportFactory {
             || commandKind == CommandKind.WATCH
             || commandKind == CommandKind.CONSOLE
             || commandKind == CommandKind.LOGS
+            || commandKind == CommandKind.KAFKA
             || commandKind == CommandKind.HISTORY;
     if (outputOptions.verbose() && !isPlan(commandKind)) {
       return ConsoleLines.Detail.ALL;
@@ -216,7 +219,7 @@ public final class ReportFactory {
       case VALIDATE -> new ValidateSummary();
       case ADOPT -> new AdoptSummary();
       case HISTORY -> new HistorySummary();
-      case KUBECONFIG, BACKUP, REPORT, CONSOLE -> (runState, summary, style) -> "";
+      case KUBECONFIG, BACKUP, REPORT, CONSOLE, KAFKA -> (runState, summary, style) -> "";
     };
   }
 

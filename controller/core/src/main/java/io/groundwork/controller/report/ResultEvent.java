@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What a command that only reads has found or written. */
 public sealed interface ResultEvent extends Event {
+  /** A command with which the user can try what was installed. */
+  @Json("next")
+  record CommandSuggested(@Unmasked String component, String purpose, String command)
+      implements ResultEvent {}
+
   /**
    * What {@code status} shows at a terminal. Scripts get {@link Event.ClusterStatus}.
    *

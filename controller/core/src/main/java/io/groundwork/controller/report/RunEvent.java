@@ -20,9 +20,13 @@ public sealed interface RunEvent extends Event {
   @Json(value = "inventory", logOnly = true)
   record InventoryRead(@Unmasked String cluster) implements RunEvent {}
 
-  /** The command of {@code exec}. The first event lacks it: no secret is known at that time. */
+  /** The words after {@code exec} or {@code kafka}. The first event could not mask them yet. */
   @Json(value = "command", logOnly = true)
   record CommandGiven(@NodeOutput List<String> words) implements RunEvent {}
+
+  /** The tool of {@code kafka} has ended. Its exit code is that of the run. */
+  @Json(value = "tool", logOnly = true)
+  record ToolEnded(@Unmasked String host, int exit) implements RunEvent {}
 
   /** The roles of a host. Sent once per host, for the table at the end. */
   @Json(value = "host", logOnly = true)

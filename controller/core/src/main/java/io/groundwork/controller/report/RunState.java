@@ -54,6 +54,7 @@ final class RunState {
   final Map<OpenGate, GateWait> openGates = new LinkedHashMap<>();
   final List<Event.GateChecked> gates = new ArrayList<>();
   final List<Event.Endpoint> endpoints = new ArrayList<>();
+  final List<ResultEvent.CommandSuggested> suggestions = new ArrayList<>();
   final List<Event.Finding> findings = new ArrayList<>();
   final List<Event.ResourceDone> drifted = new ArrayList<>();
   final List<Event.Note> notes = new ArrayList<>();
@@ -107,6 +108,8 @@ final class RunState {
       rows.values().stream().filter(gate::is).forEach(Row::endWork);
     } else if (event instanceof Event.Endpoint e) {
       endpoints.add(e);
+    } else if (event instanceof ResultEvent.CommandSuggested e) {
+      suggestions.add(e);
     } else if (event instanceof Event.Finding e) {
       findings.add(e);
     } else if (event instanceof Event.Note e) {

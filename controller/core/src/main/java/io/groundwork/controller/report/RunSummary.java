@@ -45,6 +45,10 @@ final class RunSummary implements Summary {
               : endpoint.text();
       out.append(Format.joined(endpoint.component(), text)).append('\n');
     }
+    if (summary.exitCode() == ExitCodes.DONE) {
+      runState.suggestions.forEach(
+          each -> out.append(each.purpose() + ":\n" + LineWrap.PROMPT + each.command() + "\n"));
+    }
     out.append(FailureReasons.text(runState, style));
     for (Event.SupportBundleWritten archive : runState.archives) {
       out.append("Support archive with diagnosis and logs, secrets masked: ")

@@ -3,6 +3,7 @@ package io.groundwork.controller.report;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,19 +45,27 @@ public final class Terminal {
 
   /** Prints a line on stderr. */
   public static void warn(String line) {
-    new PrintStream(System.err, true, StandardCharsets.UTF_8)
-        .println(LineWrap.wrap(Format.continued(TerminalSanitizer.clean(line)), columns()));
+    stderr().println(LineWrap.wrap(Format.continued(TerminalSanitizer.clean(line)), columns()));
   }
 
   /** Prints failures on stderr, for a command that has no report. */
   public static void warn(List<Event.Failed> failures) {
     if (isScreen()) {
       String text = ErrorBlocks.text(failures, new Style(false, true));
-      new PrintStream(System.err, true, StandardCharsets.UTF_8)
-          .print(LineWrap.wrap(TerminalSanitizer.clean(text), columns()));
+      stderr().print(LineWrap.wrap(TerminalSanitizer.clean(text), columns()));
     } else {
       failures.forEach(failure -> warn("groundwork: " + Format.failure(failure)));
     }
+  }
+
+  /** Returns stdin, for a command that passes it on. */
+  public static InputStream stdin() {
+    return System.in;
+  }
+
+  /** Returns stderr with UTF-8 encoding, independent of the locale. */
+  public static PrintStream stderr() {
+    return new PrintStream(System.err, true, StandardCharsets.UTF_8);
   }
 
   /** Returns stdout with UTF-8 encoding, independent of the locale. */

@@ -180,7 +180,9 @@ public final class CommandExecution {
       return report.finish(HostStates.of(0));
     }
     inventory = inventory.withBundle(options.bundle);
-    if (commandKind == CommandKind.LOGS || commandKind == CommandKind.EXEC) {
+    if (commandKind == CommandKind.LOGS
+        || commandKind == CommandKind.EXEC
+        || commandKind == CommandKind.KAFKA) {
       report.mask(new Masker(InventorySecrets.withComputed(inventory))::mask);
     }
     RunScope scope =
@@ -205,12 +207,12 @@ public final class CommandExecution {
   }
 
   private void interrupt(Report report) {
-    if (!isEndless) {
+    if (!isEndless && commandKind != CommandKind.KAFKA) {
       String reaction =
           commandKind == CommandKind.EXEC ? "stops the command" : "finishes its current step";
       Terminal.warn(
           "interrupted: each host " + reaction + "; press Ctrl-C again to quit immediately");
-    } else if (options.output == GlobalOptions.Output.text) {
+    } else if (isEndless && options.output == GlobalOptions.Output.text) {
       report.silence();
     }
     cancellation.cancel(CancelReason.INTERRUPTED);
@@ -235,16 +237,18 @@ public final class CommandExecution {
             || commandKind == CommandKind.WATCH
             || commandKind == CommandKind.LOGS
             || commandKind == CommandKind.EXEC
+            || commandKind == CommandKind.KAFKA
             || commandKind == CommandKind.CONSOLE;
     return Duration.ofSeconds(quick ? 3 : Integer.MAX_VALUE);
   }
 
   private int withReport(ToIntFunction<Report> work) {
     boolean json = options.output == GlobalOptions.Output.json;
+    boolean leavesStdout = !json && commandKind == CommandKind.KAFKA;
     ReportFactory.OutputOptions outputOptions =
         new ReportFactory.OutputOptions(
             json,
-            !json && Terminal.isLive(),
+            !json && !leavesStdout && Terminal.isLive(),
             Terminal.wantsColour() && !options.noColor,
             options.verbose,
             outputFile);
@@ -253,7 +257,7 @@ public final class CommandExecution {
             commandKind,
             run,
             outputOptions,
-            Terminal.stdout(),
+            leavesStdout ? Terminal.stderr() : Terminal.stdout(),
             LocalDirectories.runs(),
             ProcessStart.nanos())) {
       return executeAndReportErrors(work, report);

@@ -18,7 +18,7 @@ public final class CommandNames {
           new Group("Install or change it", List.of("check", "plan", "install", "verify")),
           new Group(
               "Connect clients and tools",
-              List.of("client", "requests", "metrics", "kubeconfig", "manifests")),
+              List.of("kafka", "client", "requests", "metrics", "kubeconfig", "manifests")),
           new Group("Watch it", List.of("status", "logs", "console", "facts", "history", "report")),
           new Group(
               "Maintain it",

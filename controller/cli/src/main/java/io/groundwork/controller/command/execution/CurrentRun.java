@@ -31,8 +31,9 @@ public final class CurrentRun {
   static RunInfo of(CommandKind commandKind, @Nullable String inventory) {
     String command = command(commandKind);
     List<String> typed = ProcessStart.arguments();
-    // What follows exec may hold the inventory's secrets, which cannot be masked yet.
-    int kept = commandKind == CommandKind.EXEC ? typed.indexOf("exec") + 1 : typed.size();
+    // What follows exec or kafka may hold the inventory's secrets, which cannot be masked yet.
+    boolean passesOn = commandKind == CommandKind.EXEC || commandKind == CommandKind.KAFKA;
+    int kept = passesOn ? typed.indexOf(command) + 1 : typed.size();
     return new RunInfo(
         RunLogWriter.id(command),
         Instant.now().minusNanos(System.nanoTime() - ProcessStart.nanos()),

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.execution;
 
+import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.SecretPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,14 @@ public final class GlobalOptions {
   /** Returns the inventory as typed, or hosts.yaml if the current directory has one, or null. */
   public @Nullable String inventory() {
     return inventory == null && Files.exists(Path.of(HOSTS_YAML)) ? HOSTS_YAML : inventory;
+  }
+
+  /** Returns how another command for the same cluster begins, as a shell takes it. */
+  public String invocation() {
+    return Format.shellWord(System.getProperty("groundwork.program", "groundwork"))
+        + (inventory == null ? "" : " -i " + Format.shellWord(inventory))
+        + (bundle == null ? "" : " --bundle " + Format.shellWord(bundle.toString()))
+        + (askSudoPassword ? " --ask-sudo-password" : "");
   }
 
   /** Output formats. The constants are spelled as users type them. */

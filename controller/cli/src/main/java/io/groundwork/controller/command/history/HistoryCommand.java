@@ -11,7 +11,6 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ClusterReader;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
@@ -155,7 +154,7 @@ public final class HistoryCommand implements Callable<Integer> {
       result = "not read: " + log.format().refusal();
     } else if (log.ended()) {
       int exit = log.exit();
-      result = ExitCodes.word(exit) + (exit == 0 ? "" : " (exit " + exit + ")");
+      result = log.exitWord() + (exit == 0 ? "" : " (exit " + exit + ")");
     }
     List<String> command = new ArrayList<>(List.of(log.command()));
     log.first("command").list("words").forEach(word -> command.add(Format.shellWord(word)));

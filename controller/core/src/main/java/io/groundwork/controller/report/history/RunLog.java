@@ -1,6 +1,7 @@
 package io.groundwork.controller.report.history;
 
 import io.groundwork.agent.history.StoredFormat;
+import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.JsonTree;
 import io.groundwork.controller.report.RunInfo;
@@ -55,7 +56,7 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
    * format, it reads only the first.
    */
   public static RunLog glance(Path file) throws IOException {
-    return read(file, Set.of("start", "inventory", "command", "summary"));
+    return read(file, Set.of("start", "inventory", "command", "tool", "summary"));
   }
 
   private static RunLog read(Path file, Set<String> kinds) throws IOException {
@@ -144,6 +145,21 @@ public record RunLog(Path file, List<LogEntry> entries, int damaged) {
             // The process id may have been reused since.
             .map(since -> !since.isAfter(began().plusSeconds(2)))
             .orElse(false);
+  }
+
+  /** Returns whether the exit code is that of a failed tool, and so has no known meaning. */
+  private boolean hasFailedTool() {
+    return first("tool").has("exit") && exit() != ExitCodes.DONE && exit() != ExitCodes.INTERRUPTED;
+  }
+
+  /** Returns the meaning of the exit code in two or three words. */
+  public String exitWord() {
+    return hasFailedTool() ? "the tool failed" : ExitCodes.word(exit());
+  }
+
+  /** Returns the meaning of the exit code as a short phrase. */
+  public String exitMeaning() {
+    return hasFailedTool() ? exitWord() : ExitCodes.meaning(exit());
   }
 
   /** Returns the exit code; -1 if the run did not end. */

@@ -1,7 +1,6 @@
 package io.groundwork.controller.report.page;
 
 import gg.jte.output.StringOutput;
-import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.history.RunComparison;
 import io.groundwork.controller.report.history.RunLog;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public record ComparePage(RunComparison comparison, List<Row> heads) {
 
   private static String exit(RunLog log) {
     return log.ended()
-        ? log.exit() + ": " + ExitCodes.word(log.exit())
+        ? log.exit() + ": " + log.exitWord()
         : "none: the run did not finish";
   }
 

@@ -65,7 +65,7 @@ public record Overview(
         facts,
         "Exit code",
         log.ended()
-            ? log.exit() + ": " + ExitCodes.meaning(log.exit())
+            ? log.exit() + ": " + log.exitMeaning()
             : "none: the run did not finish");
     fact(facts, "Run", log.id());
     fact(facts, "Groundwork", start.text("version"));

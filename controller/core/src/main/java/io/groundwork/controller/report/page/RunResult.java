@@ -19,7 +19,7 @@ final class RunResult {
     return switch (log.exit()) {
       case ExitCodes.DONE -> done(log);
       case ExitCodes.FAILED -> closed(log);
-      default -> capital(ExitCodes.meaning(log.exit()));
+      default -> capital(log.exitMeaning());
     };
   }
 
@@ -59,7 +59,7 @@ final class RunResult {
       what.add("hosts have drifted from the inventory");
     }
     return what.isEmpty()
-        ? capital(ExitCodes.meaning(ExitCodes.FAILED))
+        ? capital(log.exitMeaning())
         : "Failed: " + String.join(", ", what);
   }
 

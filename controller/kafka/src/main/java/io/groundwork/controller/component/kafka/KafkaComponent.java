@@ -13,6 +13,7 @@ import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.DiskRelief;
 import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.FirstCommand;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
@@ -62,6 +63,7 @@ import io.groundwork.controller.component.kafka.moves.CordonStages;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
+import io.groundwork.controller.component.kafka.tools.FirstMessage;
 import io.groundwork.controller.component.kafka.topics.FullBroker;
 import io.groundwork.controller.component.kafka.topics.FullDisks;
 import io.groundwork.controller.component.kafka.topics.RetentionRelief;
@@ -319,6 +321,11 @@ public final class KafkaComponent
   @Override
   public @Nullable MemberExit exit(PlanContext all, PlanContext rest, Host host) {
     return Controllers.isCombined(host) ? CombinedControllers.exit(host) : null;
+  }
+
+  @Override
+  public List<FirstCommand> firstCommands(Inventory inventory) {
+    return FirstMessage.commands(inventory);
   }
 
   @Override

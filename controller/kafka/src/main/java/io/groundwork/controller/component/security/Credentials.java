@@ -150,6 +150,17 @@ public final class Credentials {
     return users(inventory).containsKey(name);
   }
 
+  /** Checks whether the cluster has the user's login already, and this machine can write it. */
+  public boolean isUsable(String name, UserSettings account) {
+    if (account.login().isOutside() || !AuthorityFolder.of(inventory).exists()) {
+      return false;
+    }
+    return isComputed(account)
+        ? installed.account(CredentialRecord.key(account.login(), name)).renewal()
+            >= account.renewal()
+        : installed.used().contains(givenPasswords(inventory).getOrDefault(name, ""));
+  }
+
   static boolean isComputed(UserSettings account) {
     return account.login() == Login.CERTIFICATE
         || (account.login() == Login.PASSWORD && account.password() == null);

@@ -44,10 +44,24 @@ public record ServiceStartRecord(String unitFile) {
    * unit has none.
    */
   public @Nullable Version version(String product) {
+    String directory = directory(product);
+    return directory == null
+        ? null
+        : Version.tryParse(directory.substring(directory.lastIndexOf('/') + 1));
+  }
+
+  /** Returns the directory below /opt that the service was started from; null if it has none. */
+  public @Nullable String directory(String product) {
     Matcher path =
-        Pattern.compile("/opt/(?:groundwork-)?" + Pattern.quote(product) + "/([0-9][^/\\s]*)/")
+        Pattern.compile("(/opt/(?:groundwork-)?" + Pattern.quote(product) + "/[0-9][^/\\s]*)/")
             .matcher(unitFile);
-    return path.find() ? Version.tryParse(path.group(1)) : null;
+    return path.find() ? path.group(1) : null;
+  }
+
+  /** Returns the directory of the service's Java; empty if it is no Java program. */
+  public String javaHome() {
+    Matcher line = Pattern.compile("(?m)^Environment=JAVA_HOME=(\\S+)").matcher(unitFile);
+    return line.find() ? line.group(1) : "";
   }
 
   /** Returns a system property of the JVM; null if it was not set. */

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** Creates the files with which a client logs in to Kafka. */
 public final class ClientFiles {
+  /** The file for Java clients. */
+  public static final String PROPERTIES = "client.properties";
+
   static final String KEY = "client.pem";
 
   private static final String AUTHORITY = "authority.pem";
@@ -156,7 +159,7 @@ public final class ClientFiles {
 
   private void finish(String authority) {
     files.put(AUTHORITY, mark + authority);
-    files.put("client.properties", mark + String.join("\n", PropertiesFormat.lines(lines)) + "\n");
+    files.put(PROPERTIES, mark + String.join("\n", PropertiesFormat.lines(lines)) + "\n");
     files.put(LibrdkafkaConfig.FILE, mark + librdkafka.text());
   }
 

@@ -248,6 +248,11 @@ public record KafkaSettings(
     return version.number(0) >= 4;
   }
 
+  /** Checks whether the broker creates a topic that a client asks for. */
+  public boolean createsTopics() {
+    return !properties.getOrDefault("auto.create.topics.enable", "true").strip().equalsIgnoreCase("false");
+  }
+
   /** Returns why this cluster cannot run its version, or null. */
   public @Nullable Violation unsupported() {
     return adopted && !isKafka4() ? unsupportedIfAdopted(version) : unsupported(version);

@@ -103,8 +103,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
     }
     boolean isAutomatic =
         brokers.all().stream()
-            .map(broker -> broker.settings().properties().getOrDefault(AUTO_CREATE, "true"))
-            .anyMatch(value -> !value.strip().equalsIgnoreCase("false"));
+            .anyMatch(broker -> broker.settings().createsTopics());
     if (isAutomatic) {
       warnings.add(
           comeback(
