@@ -87,6 +87,7 @@ public final class CommandLineFactory {
     String typed = CommandNames.command(List.of(args));
     boolean passesOn = "exec".equals(typed) || "kafka".equals(typed);
     line.setExpandAtFiles(!passesOn).setStopAtPositional(passesOn);
+    line.setAllowSubcommandsAsOptionParameters(true); // kafka is also a role.
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.getCommandSpec().version(BuildVersion.text());
     line.setParameterExceptionHandler(CommandLineFactory::badArguments);

@@ -2,7 +2,6 @@ package io.groundwork.controller.command;
 
 import io.groundwork.controller.report.Terminal;
 import java.util.concurrent.Callable;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -34,7 +33,7 @@ final class CompletionCommand implements Callable<Integer> {
     CommandLine all = CommandLineFactory.line();
     Terminal.say(
         switch (shell) {
-          case bash -> AutoComplete.bash("groundwork", all).stripTrailing();
+          case bash -> new CompletionScripts(all).bash();
           case zsh -> new CompletionScripts(all).zsh();
           case fish -> new CompletionScripts(all).fish();
         });

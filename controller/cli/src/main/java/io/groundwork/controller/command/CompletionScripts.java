@@ -3,16 +3,29 @@ package io.groundwork.controller.command;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Completion scripts for the shells that picocli does not support with descriptions. */
+/** Writes the completion scripts. Picocli has none with descriptions for zsh and fish. */
 final class CompletionScripts {
+  private final CommandLine all;
   private final Map<String, CommandLine> commands;
 
   CompletionScripts(CommandLine all) {
+    this.all = all;
     this.commands = all.getSubcommands();
+  }
+
+  /** Picocli's script takes any word for the command, but kafka also follows --only and --limit. */
+  String bash() {
+    return AutoComplete.bash("groundwork", all)
+        .replaceFirst(
+            "CompWordsContainsArray \\S+(?=; then _picocli_groundwork_kafka;)",
+            Matcher.quoteReplacement("[ \"${COMP_WORDS[1]}\" = kafka ]"))
+        .stripTrailing();
   }
 
   String zsh() {

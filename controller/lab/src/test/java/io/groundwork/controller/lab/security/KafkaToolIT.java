@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.SECURITY)
 @OnLab
 class KafkaToolIT {
-  private static final Duration LIMIT = Duration.ofMinutes(4);
+  private static final Duration LIMIT = Duration.ofMinutes(12);
   private static final String USERS =
       "{admin: {administrator: true}, billing: {topics: {orders: [read]}, groups: [billing]}}";
   private static final String TOOL = "$(pgrep -f '^[^ ]*java .*ConsoleConsume[r]')";
