@@ -53,12 +53,14 @@ final class ToolProcess {
       exec setpriv --reuid=$id --regid=$id --clear-groups --no-new-privs "$@"
       """;
 
-  /** Takes the two folders. Reads the tool's process group, and then signals for it. */
+  /** Takes the two folders. Reads the tool's process group, and then a line for each Ctrl-C. */
   private static final String GUARD =
       """
+      # Below an sshd that a script has started in the background, all processes ignore INT.
+      if sh -c 'kill -s INT $$'; then signal=TERM; else signal=INT; fi
       trap '' HUP INT TERM
       if read -r group; then
-        while read -r signal; do kill -s $signal -- -$group; done
+        while read -r line; do kill -s $signal -- -$group; done
         kill -s TERM -- -$group
         for i in 1 2 3 4 5; do kill -s 0 -- -$group || break; sleep 1; done
         kill -s KILL -- -$group
@@ -167,7 +169,7 @@ final class ToolProcess {
   }
 
   void interrupt() throws IOException {
-    sendLine(guard, "INT");
+    sendLine(guard, "interrupt");
   }
 
   /** Returns the next output; none if the tool stays silent for some seconds. */

@@ -91,6 +91,18 @@ class ToolQueriesTest {
   }
 
   @Test
+  void anInterruptEndsTheToolEvenIfSigintIsIgnored() {
+    start("echo begun; exec sleep 600", OPEN);
+    while (out.isEmpty()) {
+      read();
+    }
+    tool.answer(new ToolQuery.Interrupt());
+
+    // Which signal it takes depends on how the tests were started.
+    assertThat(exit()).isIn(130, 143);
+  }
+
+  @Test
   void aMissingScriptOrKeyIsNamed() {
     var absent = new ToolQuery.Start(List.of("/opt/kafka-groups.sh"), "/jdk", "/tmp", OPEN);
 

@@ -13,8 +13,16 @@ import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Report;
+import io.groundwork.controller.report.ReportFactory.CommandKind;
+import io.groundwork.controller.report.ReportFactory;
 import io.groundwork.controller.report.RunEvent;
+import io.groundwork.controller.report.history.RunLog;
+import io.groundwork.controller.report.history.RunLogs;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,6 +115,54 @@ class KafkaCommandTest {
     assertThat(started.get(0).argv()).contains("10.77.0.11:9095");
     assertThat(started.get(0).login().properties())
         .containsEntry("ssl.keystore.location", "/etc/kafka/host.pem");
+  }
+
+  @Test
+  void anInstalledAdministratorIsPreferredToTheBrokersLogin() {
+    install("required", "{app: {}, boss: {administrator: true}}");
+    String record =
+        """
+        # Written by Groundwork
+        format=1
+        generation=1 renewal=1 base=1
+        account=0 1 password app
+        account=0 1 password boss
+        end
+        """;
+    cluster.facts("node1").file("/var/lib/groundwork/credentials", record);
+    kafka("topics", "--list");
+
+    assertThat(started.get(0).login().properties().get("sasl.jaas.config")).contains("\"boss\"");
+  }
+
+  @Test
+  void aPasswordAmongTheArgumentsStaysOutOfTheHistory() throws IOException {
+    install("none", "{}");
+    kafka("configs", "--add-config", "SCRAM-SHA-512=[password=plum]", "--entity-name", "ann");
+    try (Report report =
+        ReportFactory.open(
+            CommandKind.KAFKA,
+            scenario.inputs().runInfo(),
+            new ReportFactory.OutputOptions(false, false, false, false, null),
+            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
+            folder.resolve("runs"),
+            System.nanoTime())) {
+      scenario.events(Event.class).forEach(report::add);
+      report.finish(Report.HostStates.of(1));
+    }
+    RunLog log = RunLog.glance(new RunLogs(folder.resolve("runs")).find(null));
+
+    assertThat(String.join(" ", log.first("command").list("words")))
+        .isEqualTo("configs --add-config SCRAM-SHA-512=[password=******** --entity-name ann");
+    assertThat(log.exit() + " " + log.exitWord()).isEqualTo("42 the tool failed");
+  }
+
+  @Test
+  void theEndOfInstallNamesThePlaintextPortOfBoth() {
+    install("both", "{}");
+
+    assertThat(PlanContextBuilder.component("kafka").endpoints(cluster.planContext()))
+        .anyMatch(line -> line.endsWith("10.77.0.13:9092 (plaintext, without a login)"));
   }
 
   @Test

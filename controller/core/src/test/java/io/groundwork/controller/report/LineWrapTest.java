@@ -7,6 +7,13 @@ import org.junit.jupiter.api.Test;
 class LineWrapTest {
 
   @Test
+  void aLineForTheShellStaysWhole() {
+    String line = "$ echo hello | groundwork kafka console-producer --topic hello";
+
+    assertThat(LineWrap.wrap(line, 20)).isEqualTo(line);
+  }
+
+  @Test
   void linesBreakBetweenWordsButNotWithinACommand() {
     String text =
         "nothing was changed. Run: groundwork install --limit kafka-prod-euw1-2 -i a.yaml now";
