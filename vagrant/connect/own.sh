@@ -55,9 +55,9 @@ step_login() {
 
 step_unencrypted() {
   want encryption=both
-  groundwork install --yes
+  groundwork install --yes --go-back
   want encryption=none
-  groundwork install --yes
+  groundwork install --yes --go-back
   workers_answer "$version"
 }
 

@@ -11,7 +11,7 @@ import java.util.List;
 public enum RecordKind {
   CLUSTER("cluster", 1),
   HOSTS("hosts", 1),
-  INVENTORIES("inventories", 1),
+  INVENTORIES("inventories", 2),
   GATES("gates", 1),
   FOUND("found", 1),
   CREDENTIALS("credentials", 2),

@@ -63,6 +63,12 @@ public final class InventoryContent {
     return String.join("\n", parts);
   }
 
+  /** Returns the names of all hosts in the files. */
+  public Set<String> hosts() {
+    YamlMap.Entry all = top.entry("hosts");
+    return all != null && all.value() instanceof YamlMap map ? map.entries().keySet() : Set.of();
+  }
+
   private static String text(String key, YamlNode node, BiPredicate<String, String> isSecret) {
     if (node instanceof YamlMap map) {
       return text(map, map.entries().keySet(), isSecret);

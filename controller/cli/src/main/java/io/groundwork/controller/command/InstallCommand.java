@@ -106,6 +106,12 @@ public final class InstallCommand extends HostCommand {
           "Make this user's retired password valid again: the given one, or else the last computed one. May be repeated; --yes does not imply it.")
   private Set<String> reinstated = Set.of();
 
+  @Option(
+      names = "--go-back",
+      description =
+          "Lower the encryption, or let an older inventory give rights or networks back. --yes does not imply it, and neither does a saved plan.")
+  private boolean goesBack;
+
   private @Nullable SavedPlan savedPlan;
   private UserConsent consent;
 
@@ -177,7 +183,8 @@ public final class InstallCommand extends HostCommand {
 
     // Check the hosts, plan, and check the plan.
     ChangeReview review =
-        ChangeReview.ofInstall(context, new DataDecisions(lost, moved), renamedFrom);
+        ChangeReview.ofInstall(context, new DataDecisions(lost, moved), renamedFrom)
+            .goingBack(goesBack);
     ReviewedChange<InstallChange> reviewed =
         cluster.with(hosts).observe(present -> review.require(present, fit -> plan(context, fit)));
     InstallChange change = reviewed.change();

@@ -88,7 +88,7 @@ public final class PlanCommand extends HostCommand {
     if (out == null && SpaceRelief.announce(context, cluster.hosts()).reportDrift()) {
       return;
     }
-    ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL);
+    ChangeReview review = new ChangeReview(context, ChangingCommand.INSTALL).goingBack(true);
     MeasuredPlan measured = cluster.observe(hosts -> look(context, review, hosts));
     ClusterPlan plan = measured.change().plan();
     plan.report(context, true);

@@ -95,6 +95,7 @@ final class ReviewScenario {
   final List<Resource> applied = new CopyOnWriteArrayList<>();
   final FakeComponent keeper;
   boolean dryRun;
+  boolean goesBack;
   boolean deletesData;
   Set<String> lost = Set.of();
 
@@ -212,7 +213,11 @@ final class ReviewScenario {
     String[] flags = dryRun ? new String[] {"--dry-run"} : new String[0];
     DataDeletionConsent deletion = deletesData ? new DataDeletionConsent("c", text -> "") : null;
     return switch (command) {
-      case INSTALL -> dryRun ? new PlanCommand() : new InstallCommand(consent);
+      case INSTALL ->
+          dryRun
+              ? new PlanCommand()
+              : CommandLine.populateCommand(
+                  new InstallCommand(consent), goesBack ? new String[] {"--go-back"} : flags);
       case RESTART -> CommandLine.populateCommand(new RestartCommand(), flags);
       case START -> new StartCommand();
       case STOP -> CommandLine.populateCommand(new StopCommand(), flags);

@@ -72,6 +72,10 @@ public final class MemberChecklist implements Checklist {
               "no-answer",
               "a broker or controller does not report its values or directories; only a warning if your own authorizer denies it")
           .reportedBy("`install`, `start`, `restart`, `verify`, `status`");
+  public static final Check GO_BACK =
+      Check.of(
+          "go-back",
+          "the inventory lowers the encryption, or is an older one that [opens something](docs/reference/review.md#inventories-that-open-something); a warning in `plan`, and with `install --go-back`");
   public static final Check OLDER_INVENTORY =
       Check.of(
           "older-inventory",

@@ -56,6 +56,9 @@ record Workstation(Lab lab) {
     if (!WITHOUT_QUESTION.contains(words.get(0))) {
       words.add("--yes");
     }
+    if (words.getFirst().equals("install")) {
+      words.add("--go-back"); // The operator means every inventory, also an earlier one.
+    }
     append("=== " + arguments + " with " + inventory.tree());
     return Groundwork.start(
         Map.of(

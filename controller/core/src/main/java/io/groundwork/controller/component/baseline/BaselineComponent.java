@@ -10,10 +10,13 @@ import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.checklist.MachineChecklist;
 import io.groundwork.controller.checklist.NetworkChecklist;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
+import io.groundwork.controller.component.KeepsRunningSettings;
 import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.LiveStages;
@@ -25,6 +28,7 @@ import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.shared.check.PortCheck;
+import io.groundwork.controller.component.shared.installed.KeptAdmissions;
 import io.groundwork.controller.component.shared.service.KernelRepair;
 import io.groundwork.controller.report.Check;
 import io.groundwork.inventory.ComponentSchema;
@@ -37,6 +41,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * settings, limits, disks for data. Runs before all components that depend on them.
  */
 @AutoService(Component.class)
-public final class BaselineComponent implements UsesLocalFiles {
+public final class BaselineComponent implements UsesLocalFiles, AccessControl, KeepsRunningSettings {
 
   @Override
   public ComponentSchema schema() {
@@ -228,6 +233,17 @@ public final class BaselineComponent implements UsesLocalFiles {
   public List<Resource> keptByReset(PlanContext planContext, Host host) {
     BaselinePhases phases = new BaselinePhases(planContext);
     return Baseline.runsChrony(host) ? phases.chrony(host).keptByReset() : List.of();
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return FirewallRules.admissions(host);
+  }
+
+  /** Speaks for all components that admit clients, because one record has all their admissions. */
+  @Override
+  public Optional<RunSettings> runSettings(PlanContext hosts, Purpose purpose) {
+    return KeptAdmissions.of(hosts, purpose);
   }
 
   @Override

@@ -7,6 +7,8 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
@@ -37,7 +39,7 @@ import java.util.function.Function;
  * baseline.mounts. Applies to every host, so that a host that has lost the role stops exporting.
  */
 @AutoService(Component.class)
-public final class NfsComponent implements StorageProvider, InstalledValues {
+public final class NfsComponent implements StorageProvider, InstalledValues, AccessControl {
 
   @Override
   public ComponentSchema schema() {
@@ -187,6 +189,11 @@ public final class NfsComponent implements StorageProvider, InstalledValues {
   @Override
   public Prerequisites prerequisites(PlanContext planContext, Host host) {
     return new NfsPhases(planContext).prerequisites(host);
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return ExportAdmissions.of(host);
   }
 
   @Override

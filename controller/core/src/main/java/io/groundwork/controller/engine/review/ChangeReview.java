@@ -9,7 +9,9 @@ import io.groundwork.controller.engine.facts.ChangeableHosts;
 import io.groundwork.controller.engine.facts.ChangeableHosts.Absence;
 import io.groundwork.controller.engine.members.MemberReader;
 import io.groundwork.controller.engine.review.ReviewCheck.Round;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.RunAbortedException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,10 +45,12 @@ public final class ChangeReview {
   private final Map<String, Facts> identified = new HashMap<>();
   private final Set<Finding> warned = new HashSet<>();
 
+  private boolean mayOpen;
+
   /** Made on first use, from the hosts that are identified by then. */
   private ConfirmedChange.@Nullable Records records;
 
-  private record Judged<C>(C change, OlderInventory older, boolean passes) {}
+  private record Judged<C>(C change, OlderInventory older, List<Issue> openings, boolean passes) {}
 
   /** Reviews a command that acts on all that the run may change. */
   public ChangeReview(RunContext context, ChangingCommand command) {
@@ -88,6 +92,12 @@ public final class ChangeReview {
       RunContext context, DataDecisions decisions, @Nullable String formerName) {
     Target all = Target.of(context, context.changeableHosts());
     return new ChangeReview(context, ChangingCommand.INSTALL, all, decisions, formerName, false);
+  }
+
+  /** Lets the change have {@link Openings}, if the user has asked for that. */
+  public ChangeReview goingBack(boolean isAsked) {
+    mayOpen = isAsked;
+    return this;
   }
 
   /** Reviews one turn of a round, whose own review has warned of an older inventory. */
@@ -202,7 +212,15 @@ public final class ChangeReview {
     } else {
       passes = rounds.checkPlan(change, actedOn, event -> false);
     }
-    return new Judged<>(change, older, passes);
+    List<Issue> openings = new Openings(context, change.plan(), older).of(command);
+    Event.Level level = mayOpen ? Event.Level.WARNING : Event.Level.ERROR;
+    passes &=
+        context.report(
+            openings.stream()
+                .map(each -> Finding.of(null, MemberChecklist.GO_BACK, level, each))
+                .filter(each -> !mayOpen || warned.add(each))
+                .toList());
+    return new Judged<>(change, older, openings, passes);
   }
 
   /** Checks the hosts. Returns the change if the cluster is damaged, and the change is a repair. */
@@ -282,6 +300,7 @@ public final class ChangeReview {
           "Hung members on " + String.join(", ", hung) + " will restart, by force if necessary.");
     }
     sentences.addAll(judged.older().question());
+    judged.openings().forEach(each -> sentences.add("With --go-back, " + each.what() + "."));
     sentences.addAll(rounds.question());
     return sentences;
   }

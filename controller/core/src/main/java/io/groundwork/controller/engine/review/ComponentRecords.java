@@ -54,7 +54,7 @@ public record ComponentRecords(RunContext context) {
         .toList();
   }
 
-  private static List<Planned> planned(ClusterPlan plan) {
+  static List<Planned> planned(ClusterPlan plan) {
     return plan.items()
         .map(item -> new Planned(item.host(), item.component(), item.resource(), item.drift()))
         .toList();

@@ -4,6 +4,8 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.store.RecordKind;
 import io.groundwork.controller.checklist.MemberChecklist;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.installed.InventoryHistory;
@@ -14,6 +16,7 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Format;
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -29,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes an inventory that was installed earlier and has been replaced since, and keeps the
- * hosts' {@link InventoryHistory} up to date. It warns and never refuses, because going back may be
- * intended.
+ * hosts' {@link InventoryHistory} up to date. It only warns, because going back may be intended;
+ * {@link Openings} refuses what that would open.
  */
 final class OlderInventory {
 
@@ -94,6 +97,20 @@ final class OlderInventory {
     return findings;
   }
 
+  boolean isOlder() {
+    return !newer.isEmpty();
+  }
+
+  /** Checks whether the release that installed the last inventory recorded what it admits. */
+  boolean knowsAdmissions() {
+    return !history.admitted().isEmpty();
+  }
+
+  /** Returns what a component admits on a host, and did not with the last inventory. */
+  List<Admission> added(Host host, AccessControl component) {
+    return history.addedBy(host, List.of(component));
+  }
+
   private String replacement() {
     Entry last = newer.get(newer.size() - 1);
     List<String> others =
@@ -145,7 +162,9 @@ final class OlderInventory {
   Map<String, Resource> records(ClusterPlan plan) {
     InventoryHistory next =
         newer.isEmpty() || isCompleteInstall(plan)
-            ? history.with(wanted, context.runInputs().runInfo())
+            ? history
+                .with(wanted, context.runInputs().runInfo())
+                .admitting(hosts.inventory(), context.components(AccessControl.class))
             : history;
     Resource file = next.file();
     Map<String, Resource> changes = new TreeMap<>();

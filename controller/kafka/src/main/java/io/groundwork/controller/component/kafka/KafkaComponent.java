@@ -8,6 +8,8 @@ import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
 import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.takeover.FormerMember;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.ClosedProcess;
 import io.groundwork.controller.component.CombinedStages;
 import io.groundwork.controller.component.Component;
@@ -26,6 +28,7 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
@@ -70,6 +73,7 @@ import io.groundwork.controller.component.kafka.topics.RetentionRelief;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.security.PlainPasswords;
+import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -86,7 +90,11 @@ import org.jspecify.annotations.Nullable;
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
 @AutoService(Component.class)
 public final class KafkaComponent
-    implements MemberComponent, InstalledBrokerValues, DiskRelief, KeepsRunningSettings {
+    implements MemberComponent,
+        InstalledBrokerValues,
+        DiskRelief,
+        KeepsRunningSettings,
+        AccessControl {
   @Override
   public ComponentSchema schema() {
     return new ComponentSchema(
@@ -234,6 +242,21 @@ public final class KafkaComponent
   public LiveStages liveStages(RunControl run) {
     return new CombinedStages(
         List.of(new AccountStages(run), new CordonStages(run), new ReplicaMoveStages(run)));
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return KafkaOpenings.listeners(host);
+  }
+
+  @Override
+  public List<String> grantedRights(PlanContext planContext, List<Planned> plan) {
+    return KafkaOpenings.rights(planContext, plan);
+  }
+
+  @Override
+  public Optional<Issue> loweredEncryption(PlanContext planContext) {
+    return KafkaOpenings.encryption(planContext);
   }
 
   @Override

@@ -80,7 +80,8 @@ public final class CompanyUsers {
   }
 
   /** Returns the users to whom a plan gives another subject than any broker has for them. */
-  private static List<String> withOtherSubject(PlanContext planContext, List<Planned> plan) {
+  /** Returns the users to whom a plan gives another subject than the brokers have. */
+  public static List<String> withOtherSubject(PlanContext planContext, List<Planned> plan) {
     List<Map<String, String>> installed = installed(planContext);
     Set<String> users = new TreeSet<>();
     for (Planned each : plan) {

@@ -100,7 +100,7 @@ class AnonymousClientsIT {
         .expectExit(0);
     inventory.set(SECURITY + "/encryption", "none").remove(ANONYMOUS).remove(BIND);
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), slow("open-down"))) {
-      run(inventory, "install").expectExit(0);
+      run(inventory, "install", "--go-back").expectExit(0);
       lab.endWithoutRefusal(load, "TLS is switched off where clients were limited");
     }
     assertThat(kcat("-C", "-t", LabState.TOPIC, "-c", "1").exit()).isZero();
@@ -133,7 +133,7 @@ class AnonymousClientsIT {
     assertIsLimited();
     assertOnlyTheMonitorDescribesTheCluster(inventory);
 
-    run(inventory.remove(ANONYMOUS), "install").expectExit(0);
+    run(inventory.remove(ANONYMOUS), "install", "--go-back").expectExit(0);
     assertThat(topics()).contains(LabState.TOPIC).noneMatch(each -> each.contains("connect"));
     assertThat(UnitHistory.processes(lab, ConnectWorkers.UNIT, List.of("node2"))).isEqualTo(worker);
   }

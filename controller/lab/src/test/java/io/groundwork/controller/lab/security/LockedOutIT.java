@@ -90,7 +90,9 @@ class LockedOutIT {
         .remove(SECURITY + "/renewal")
         .set(SECURITY + "/users", "{bob: {}, ann: {}}")
         .set("/components/kafka/topics/rows/retention", "1d");
-    String back = sites.run(cluster, "install").expectExit(0).out();
+    assertThat(sites.run(cluster, "install").expectExit(3).out())
+        .contains("the user bob can log in");
+    String back = sites.run(cluster, "install", "--go-back").expectExit(0).out();
     back.lines()
         .filter(line -> line.contains("\"level\":\"warning\""))
         .forEach(System.out::println);

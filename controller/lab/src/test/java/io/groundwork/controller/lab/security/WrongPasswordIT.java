@@ -68,7 +68,7 @@ class WrongPasswordIT {
         new ArrayList<>(
             ((AdviceStep.RunCommand) advice.remedies().get(0).steps().get(0)).arguments());
     assertThat(refused.out()).contains("run install with --reinstate audit");
-    advised.addAll(List.of("--reinstate", "audit"));
+    advised.addAll(List.of("--reinstate", "audit", "--go-back"));
     run("right-one", advised.toArray(String[]::new)).expectExit(0);
 
     logIn("orders");

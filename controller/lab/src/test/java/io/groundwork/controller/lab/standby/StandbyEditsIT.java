@@ -82,7 +82,7 @@ class StandbyEditsIT {
 
   private void switchEncryptionOff() throws Exception {
     sites.standby.set(ENCRYPTION, "none");
-    sites.inStandby(0, "install");
+    sites.inStandby(0, "install", "--go-back");
     writeAndAwait("views");
   }
 }

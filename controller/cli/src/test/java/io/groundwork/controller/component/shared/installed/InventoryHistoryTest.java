@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +100,7 @@ class InventoryHistoryTest {
     Entry second = new Entry(2, "b", 1000, "bob");
 
     InventoryHistory both =
-        new InventoryHistory(List.of(second)).and(new InventoryHistory(List.of(first)));
+        new InventoryHistory(List.of(second), Map.of()).and(new InventoryHistory(List.of(first), Map.of()));
 
     assertThat(both.after("a")).containsExactly(second);
     assertThat(both.after("b")).isEmpty();
@@ -111,7 +112,7 @@ class InventoryHistoryTest {
     List<Entry> all =
         IntStream.rangeClosed(1, 250).mapToObj(i -> new Entry(i, "d" + i, i, "ann")).toList();
 
-    assertThat(InventoryHistory.NONE.and(new InventoryHistory(all)).entries())
+    assertThat(InventoryHistory.NONE.and(new InventoryHistory(all, Map.of())).entries())
         .isEqualTo(all.subList(50, 250));
   }
 
@@ -129,5 +130,31 @@ class InventoryHistoryTest {
         .containsExactly(
             new Entry(3, digest("/components/kafka/heap", "2g"), 1777899600, "bob@laptop"));
     assertThat(history.file().content()).isEqualTo(text);
+  }
+
+  @Test
+  void theFrozenRecordOfFormat2HasWhatTheLastInventoryAdmits() throws IOException {
+    String text = Files.readString(Path.of("src/test/resources/inventories-2"));
+
+    InventoryHistory history =
+        InventoryHistory.of(
+                new FactsBuilder("k1", "10.0.0.1").file(InventoryHistory.REQUEST, text).build())
+            .orElseThrow();
+
+    assertThat(history.admitted().get("c1")).isEmpty();
+    assertThat(history.admitted().get("k1"))
+        .containsExactly(
+            "10.0.0.0/8 may pass the firewall", "everybody may use a listener with login: none");
+    assertThat(history.file().content()).isEqualTo(text);
+  }
+
+  @Test
+  void aHostThatMissedTheLastInventoryDoesNotDecideWhatIsAdmitted() {
+    Entry first = new Entry(1, "a", 0, "ann");
+    var behind = new InventoryHistory(List.of(first), Map.of("k1", List.of("everybody may")));
+    var last =
+        new InventoryHistory(List.of(first, new Entry(2, "b", 0, "ann")), Map.of("k1", List.of()));
+
+    assertThat(behind.and(last)).isEqualTo(last).isEqualTo(last.and(behind));
   }
 }

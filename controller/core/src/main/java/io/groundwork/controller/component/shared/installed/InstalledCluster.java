@@ -18,6 +18,7 @@ import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.ResultCache;
+import io.groundwork.inventory.tree.InventoryContent;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -211,10 +212,14 @@ public final class InstalledCluster {
     return !inventories().entries().isEmpty() && !isInventoryCurrent();
   }
 
-  /** Checks whether the inventory was installed earlier, and has been replaced since. */
+  /**
+   * Checks whether the inventory's file was installed earlier, and has been replaced since. The run
+   * may have taken a leaving host out of it.
+   */
   public boolean hasNewerInventory() {
+    InventoryContent file = hosts.inventory().content();
     return !isInventoryCurrent()
-        && !inventories().after(InventoryHistory.digest(hosts.inventory())).isEmpty();
+        && !inventories().after(InventoryHistory.digest(file, file.hosts())).isEmpty();
   }
 
   /** Checks whether the inventory is the one that was installed last. */

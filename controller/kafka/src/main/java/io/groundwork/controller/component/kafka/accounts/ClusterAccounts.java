@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.accounts;
 import io.groundwork.agent.query.KafkaAcl;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HexDigest;
@@ -21,6 +22,7 @@ import io.groundwork.controller.component.security.SecuritySettings.Others;
 import io.groundwork.controller.component.security.ServiceAccounts;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.component.security.UserSettings.Login;
+import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Host;
@@ -89,9 +91,18 @@ public final class ClusterAccounts {
   /**
    * Returns the same phases for a command other than install: they delete no user and no ACL, and
    * change no user's password. Services get their accounts, because their files follow the
-   * inventory. Users get nothing, because an older file would bring back what was revoked.
+   * inventory. Users get nothing, because an older file would bring back what was revoked. For
+   * that reason, a file that is known as older changes no service's account or connector either.
    */
   public static List<Phase> leaveToInstall(PlanContext planContext, List<Phase> phases) {
+    if (InstalledCluster.of(planContext).hasNewerInventory()) {
+      return phases.stream()
+          .map(phase ->
+              changesAccounts(phase) || phase.has(KafkaConnector.class)
+                  ? phase.withoutChanges()
+                  : phase)
+          .toList();
+    }
     return phases.stream()
         .map(phase -> changesAccounts(phase) ? onlyAdding(planContext, phase) : phase)
         .toList();

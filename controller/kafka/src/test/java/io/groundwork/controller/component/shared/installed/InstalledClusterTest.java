@@ -44,7 +44,8 @@ class InstalledClusterTest {
   }
 
   private void historyOn(String host, int number, String digest) {
-    InventoryHistory history = new InventoryHistory(List.of(new Entry(number, digest, 0, "ops")));
+    InventoryHistory history =
+        new InventoryHistory(List.of(new Entry(number, digest, 0, "ops")), Map.of());
     cluster.facts(host).file(InventoryHistory.REQUEST, history.file().content());
   }
 
@@ -109,7 +110,7 @@ class InstalledClusterTest {
   @CsvSource({
     "CLUSTER, format=2, it has format 2",
     "HOSTS, format=7, it has format 7",
-    "INVENTORIES, format=2, it has format 2",
+    "INVENTORIES, format=3, it has format 3",
     "CLUSTER, format=1, it is damaged",
     "HOSTS, format=1, it is damaged"
   })
