@@ -42,9 +42,12 @@ public final class StarterInventory {
 
   static final String SECURITY = SecuritySettings.NAME;
 
-  private static final List<String> CLOSED =
+  /** A stated encryption is refused beside these, because their pods cannot apply it. */
+  private static final List<String> WITHOUT_TLS =
+      List.of("kubernetes-kafka", "kubernetes-zookeeper", "pulsar");
+
+  private static final List<String> USERS =
       List.of(
-          "encryption: required   # TLS, and every client logs in",
           "users:   # 'groundwork client NAME' writes a user's login",
           "  admin: {administrator: true}",
           "  # orders: {topics: {orders: [read, write]}, groups: [orders-*]}");
@@ -168,9 +171,17 @@ public final class StarterInventory {
       }
     }
     if (needed().contains("kafka")) {
-      text.append(block(SECURITY, settings.getOrDefault(SECURITY, CLOSED)));
+      text.append(block(SECURITY, settings.getOrDefault(SECURITY, security())));
     }
     return text + block(AGENT, settings.getOrDefault(AGENT, List.of()));
+  }
+
+  private List<String> security() {
+    String encryption =
+        needed().stream().anyMatch(WITHOUT_TLS::contains)
+            ? "# Kafka on the hosts has TLS and logins by default. The pods have neither."
+            : "encryption: required   # TLS, and every client logs in";
+    return Stream.concat(Stream.of(encryption), USERS.stream()).toList();
   }
 
   /** ZooKeeper and its Kafka 3 run on Java 8. Kafka 4 and the agent do not. */

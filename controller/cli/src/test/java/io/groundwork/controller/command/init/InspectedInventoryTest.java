@@ -144,6 +144,7 @@ class InspectedInventoryTest {
       strings = {
         KAFKA,
         KAFKA + " kafka-connect",
+        KAFKA + " pulsar",
         "zookeeper",
         "zookeeper kafka",
         "nfs",
