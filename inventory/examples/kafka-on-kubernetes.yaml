@@ -24,7 +24,8 @@ components:
     heap: 2g
     storage_class: kafka-local
     size: 50Gi
-  kafka-console: {}                       # without a password, it is read-only
+    # node_port: 30092                    # for clients outside, without TLS or a login; else only pods can connect
+  kafka-console: {}                       # read-only; groundwork client --console writes its login
 
 hosts:
   node1:

@@ -89,14 +89,14 @@ no_gateway() { host_address $(((1 << (32 - $(prefix))) - 2)); }
 kafka_components_in_pods() {
   cluster_components
   volumes kafka 2Gi
-  workload kafka "$kafka_4" 512m 2Gi
+  workload kafka "$kafka_4" 512m 2Gi ', node_port: 30092'
 }
 
 zookeeper_components_in_pods() {
   cluster_components
   volumes zookeeper 1Gi kafka 2Gi
   workload zookeeper "$zookeeper" 256m 1Gi
-  workload kafka "$kafka_3" 512m 2Gi
+  workload kafka "$kafka_3" 512m 2Gi ', node_port: 30092'
 }
 
 kafka_roles_in_pods() { cluster_roles "$1" kubernetes-storage kubernetes-kafka; }
@@ -124,10 +124,10 @@ volumes() {
   done
 }
 
-# workload NAME PATTERN HEAP SIZE: in the version of the newest tarball of that name, from which the image was created.
+# workload NAME PATTERN HEAP SIZE [MORE]: in the version of the newest tarball of that name, from which the image was created.
 workload() {
-  printf '  kubernetes-%s: {version: %s, heap: %s, storage_class: %s, size: %s}\n' \
-    "$1" "$(tarball_version "$(newest "$2")")" "$3" "$1" "$4"
+  printf '  kubernetes-%s: {version: %s, heap: %s, storage_class: %s, size: %s%s}\n' \
+    "$1" "$(tarball_version "$(newest "$2")")" "$3" "$1" "$4" "${5:-}"
 }
 
 # cluster_roles NODE ROLE…: the first host is the control plane.

@@ -12,11 +12,17 @@ metadata:
   name: ${console.name()}
   namespace: ${YamlText.quoted(console.settings().namespace())}
 spec:
+  @if(console.nodePort() != null)
   type: NodePort
+  @endif
   selector:
     app.kubernetes.io/name: ${console.name()}
   ports:
-    - {name: http, port: 8080, targetPort: 8080, nodePort: ${console.settings().nodePort()}, protocol: TCP}
+    @if(console.nodePort() != null)
+    - {name: http, port: 8080, targetPort: 8080, nodePort: ${console.nodePort()}, protocol: TCP}
+    @else
+    - {name: http, port: 8080, targetPort: 8080, protocol: TCP}
+    @endif
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -60,12 +66,11 @@ spec:
           env:
             - {name: KAFKA_CLUSTERS_0_NAME, value: ${YamlText.quoted(console.cluster())}}
             - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: ${YamlText.quoted(console.brokers())}}
-            @if(console.hasPassword())
             - {name: AUTH_TYPE, value: LOGIN_FORM}
             - {name: SPRING_SECURITY_USER_NAME, value: ${YamlText.quoted(console.settings().user())}}
-            - {name: SPRING_SECURITY_USER_PASSWORD, valueFrom: {secretKeyRef: {name: ${console.name()}, key: password}}}
-            @else
-            # There is no login, so nobody can change anything.
+            - {name: SPRING_SECURITY_USER_PASSWORD, valueFrom: {secretKeyRef: {name: ${console.secret()}, key: password}}}
+            @if(!console.hasPassword())
+            # 'groundwork install' generates that Secret. Its password only allows reading.
             - {name: KAFKA_CLUSTERS_0_READONLY, value: "true"}
             @endif
           ports:

@@ -10,11 +10,10 @@ metadata:
   name: kafka-console
   namespace: "kafka"
 spec:
-  type: NodePort
   selector:
     app.kubernetes.io/name: kafka-console
   ports:
-    - {name: http, port: 8080, targetPort: 8080, nodePort: 30080, protocol: TCP}
+    - {name: http, port: 8080, targetPort: 8080, protocol: TCP}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -47,7 +46,10 @@ spec:
           env:
             - {name: KAFKA_CLUSTERS_0_NAME, value: "streams"}
             - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "kafka.kafka.svc:9092"}
-            # There is no login, so nobody can change anything.
+            - {name: AUTH_TYPE, value: LOGIN_FORM}
+            - {name: SPRING_SECURITY_USER_NAME, value: "admin"}
+            - {name: SPRING_SECURITY_USER_PASSWORD, valueFrom: {secretKeyRef: {name: kafka-console-read-only, key: password}}}
+            # 'groundwork install' generates that Secret. Its password only allows reading.
             - {name: KAFKA_CLUSTERS_0_READONLY, value: "true"}
           ports:
             - {name: http, containerPort: 8080, protocol: TCP}

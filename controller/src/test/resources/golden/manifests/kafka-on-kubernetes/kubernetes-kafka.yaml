@@ -66,7 +66,7 @@ data:
     {
       cat /config/server.properties
       echo "listeners=$listeners"
-      echo "advertised.listeners=INTERNAL://$POD.$DOMAIN:$PORT,EXTERNAL://$NODE_ADDRESS:$((FIRST_NODE_PORT + id))"
+      echo "advertised.listeners=INTERNAL://$POD.$DOMAIN:$PORT,EXTERNAL://$NODE_ADDRESS:9094"
       if [ -f $controllers ]; then
         cat $controllers
         echo "node.id=$id"
@@ -253,7 +253,7 @@ spec:
         app.kubernetes.io/name: kafka
       annotations:
         # Changes with the files, so that the pods restart.
-        checksum/config: "d457166376f1d696"
+        checksum/config: "411a74f596e65184"
     spec:
       # Variables for each service of the namespace would change the configuration.
       enableServiceLinks: false
@@ -288,11 +288,10 @@ spec:
           command: [sh, /config/start.sh]
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: NODE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+            - {name: NODE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: HEAP, value: "2g"}
             - {name: DOMAIN, value: "kafka-headless.kafka.svc"}
             - {name: PORT, value: "9092"}
-            - {name: FIRST_NODE_PORT, value: "30092"}
           ports:
             - {name: internal, containerPort: 9092, protocol: TCP}
             - {name: external, containerPort: 9094, protocol: TCP}
@@ -334,42 +333,3 @@ spec:
         resources:
           requests:
             storage: 50Gi
----
-# For clients outside of the cluster: port 30092 of every node leads to kafka-0.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kafka-0-external
-  namespace: "kafka"
-spec:
-  type: NodePort
-  selector:
-    statefulset.kubernetes.io/pod-name: kafka-0
-  ports:
-    - {name: external, port: 9094, targetPort: 9094, nodePort: 30092, protocol: TCP}
----
-# For clients outside of the cluster: port 30093 of every node leads to kafka-1.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kafka-1-external
-  namespace: "kafka"
-spec:
-  type: NodePort
-  selector:
-    statefulset.kubernetes.io/pod-name: kafka-1
-  ports:
-    - {name: external, port: 9094, targetPort: 9094, nodePort: 30093, protocol: TCP}
----
-# For clients outside of the cluster: port 30094 of every node leads to kafka-2.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kafka-2-external
-  namespace: "kafka"
-spec:
-  type: NodePort
-  selector:
-    statefulset.kubernetes.io/pod-name: kafka-2
-  ports:
-    - {name: external, port: 9094, targetPort: 9094, nodePort: 30094, protocol: TCP}

@@ -13,9 +13,11 @@ import io.groundwork.agent.facts.FactRequest.UserAccess;
 import io.groundwork.agent.facts.FactRequest.WholeFile;
 import io.groundwork.agent.facts.Facts.FileFact;
 import io.groundwork.agent.node.CommandRunner;
+import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.Account;
 import io.groundwork.agent.node.NodeView.PathStatus;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
 
   private static final int MAX_NAMES = 100;
   private static final Duration PROGRAM_LIMIT = Duration.ofSeconds(30);
+  private static final Duration KUBECTL_LIMIT = Duration.ofSeconds(5);
   private static final FactAnswer ABSENT = new FactAnswer.Absent();
 
   /**
@@ -90,6 +93,8 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
     } else if (request instanceof FactRequest.PackageVersions packages) {
       var installed = view.packages(packages.names()).installed();
       return new Fact.Names(installed.stream().map(p -> p.name() + " " + p.version()).toList());
+    } else if (request instanceof FactRequest.NodePorts) {
+      return nodePorts();
     } else if (request instanceof FactRequest.NetworkCard card) {
       return new Fact.Card(MacAddress.of(card.address()));
     } else if (request instanceof FactRequest.MachineNames names) {
@@ -216,6 +221,26 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
     }
     return new FileText(
         file(program, status), output.substring(0, Math.min(PathState.MAX_TEXT, output.length())));
+  }
+
+  private FactAnswer nodePorts() throws IOException {
+    if (view.stat(Kubectl.ADMIN) == null) {
+      return ABSENT;
+    }
+    String output =
+        "--output=jsonpath={range .items[?(@.spec.type!=\"ClusterIP\")]}"
+            + "{.metadata.namespace}/{.metadata.name} {.spec.ports[0].nodePort}{\"\\n\"}{end}";
+    CommandResult result;
+    try {
+      result =
+          commands.run(KUBECTL_LIMIT, Kubectl.command("get", "services", "--all-namespaces", output));
+    } catch (IOException e) {
+      // The controller asks again before it changes a service, and then reports the cause.
+      return ABSENT;
+    }
+    return result.ok()
+        ? new Fact.Names(result.output().lines().filter(line -> line.matches("\\S+ \\d+")).toList())
+        : ABSENT;
   }
 
   private FactAnswer dataRecord() throws IOException {

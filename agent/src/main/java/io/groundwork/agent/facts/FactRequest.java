@@ -87,6 +87,12 @@ public sealed interface FactRequest<A> {
   /** Those of these packages that are installed, each as its name, a blank and its version. */
   record PackageVersions(List<String> names) implements FactRequest<Fact.Names> {}
 
+  /**
+   * The services of the Kubernetes cluster that have a node port, each as NAMESPACE/NAME, a blank
+   * and its first one. Absent if no API server answers this control plane.
+   */
+  record NodePorts() implements FactRequest<Fact.Names> {}
+
   /** What a disk holds. */
   record DeviceState(String path) implements OfPath<Fact.Device> {}
 

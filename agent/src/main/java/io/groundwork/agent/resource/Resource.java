@@ -93,6 +93,7 @@ public sealed interface Resource
         KubernetesNodeLabels,
         KubernetesObjects,
         KubernetesObjects.Reverted,
+        KubernetesPassword,
         KubernetesSettings,
         HelmChart,
         HelmRelease,

@@ -266,6 +266,7 @@ class ResourceRulesTest {
         new KubernetesNodeLabels(
             "kubeadm", "w1", Map.of("disk", "ssd"), List.of("dedicated=kafka:NoSchedule")),
         new KubernetesObjects("kafka", MANIFEST, "/etc/kubernetes/groundwork/kafka.yaml"),
+        new KubernetesPassword("console", "login", "app=console"),
         new PulsarTokens("/etc/kubernetes/tokens.yaml", "pulsar", "pulsar", List.of("admin")),
         new HelmRelease("pulsar", "pulsar", "pulsar", List.of(), "/etc/pulsar.values", "r1", null),
         new HelmChart(

@@ -31,6 +31,7 @@ public final class FakeKubernetes {
 
   public final TreeSet<String> images = new TreeSet<>();
   private final TreeMap<String, String> labels = new TreeMap<>();
+  private final List<String> logins = new ArrayList<>();
   private final List<String> taints = new ArrayList<>();
   private String annotation = "";
   private String dns = "{\"data\":{\"Corefile\":\"forward . /etc/resolv.conf\"}}";
@@ -96,7 +97,7 @@ public final class FakeKubernetes {
       case "annotate" -> annotation = argv.get(argv.size() - 1).replaceFirst("[^=]*=", "");
       case "patch" -> dns = argv.get(argv.size() - 1).substring("--patch=".length());
       case "rollout" -> {}
-      case "delete" -> hasObjects = false;
+      case "delete" -> hasObjects &= argv.get(4).equals("pods");
       default -> throw new AssertionError("not scripted: " + argv);
     }
   }
@@ -113,6 +114,13 @@ public final class FakeKubernetes {
     }
     if (query instanceof KubernetesQuery.Read read && read.path().endsWith("/coredns")) {
       return new Answer.Text(dns);
+    }
+    if (query instanceof KubernetesQuery.Apply apply && apply.manifest().name().equals("login")) {
+      logins.add(apply.manifest().text());
+      return new Answer.Text("applied");
+    }
+    if (query instanceof KubernetesQuery.Objects objects && objects.namespace().equals("console")) {
+      return new Answer.Text(logins.isEmpty() ? "" : "login");
     }
     if (query instanceof KubernetesQuery.Differences || query instanceof KubernetesQuery.Apply) {
       if (!rejection.isEmpty()) {

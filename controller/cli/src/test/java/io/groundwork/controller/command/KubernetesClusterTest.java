@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.error.SystemError;
+import io.groundwork.agent.facts.Fact;
+import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
@@ -183,6 +185,29 @@ class KubernetesClusterTest {
     assertThat(failures()).containsExactly("no route");
     assertThat(kubernetes.queries(RemoveNode.class)).hasSize(1);
     assertThat(scenario.journal.of("cp1 apply")).containsExactly("cp1 apply routes to pods");
+  }
+
+  @Test
+  void anUnstatedNodePortStopsAnInstallButNoRemoval() {
+    cluster.set("/components/kafka-console", "{brokers: 'kafka:9092'}");
+    cluster.set("/hosts/cp1/roles", "[kubeadm, kafka-console]");
+    cluster
+        .facts("cp1")
+        .answer(new FactRequest.NodePorts(), new Fact.Names(List.of("kafka/kafka-console 30080")));
+    joinAll();
+    addDrift("cp1", "routes to pods");
+
+    scenario.run(new InstallCommand());
+
+    assertThat(scenario.exit()).isEqualTo(3);
+    assertThat(scenario.events.toString()).contains("components.kafka-console: node_port: 30080");
+    assertThat(scenario.journal.of(" apply ")).isEmpty();
+
+    connect();
+    remove("w1");
+
+    assertThat(scenario.events.toString()).doesNotContain("node_port");
+    assertThat(kubernetes.queries(RemoveNode.class)).hasSize(1);
   }
 
   @Test

@@ -98,6 +98,8 @@ public record FactsJson(
       files.put("service locales", other("", found.names()));
     } else if (request instanceof FactRequest.PackageVersions && answer instanceof Fact.Names all) {
       files.put("package versions", other("", all.names()));
+    } else if (request instanceof FactRequest.NodePorts && answer instanceof Fact.Names all) {
+      files.put("node ports", other("", all.names()));
     } else if (answer instanceof Fact.Names found) {
       String kind =
           request instanceof FactRequest.ClosedAncestors ? "closed above " : "outdated replicas ";

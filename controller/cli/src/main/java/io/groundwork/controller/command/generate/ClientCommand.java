@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Writes what a client of Kafka needs to log in as a user.",
       "",
-      "Connects to no host, but asks an OAuth provider where clients get tokens.",
+      "Connects to no host, except for --console. It asks an OAuth provider where clients get tokens.",
       "",
       "  client.properties      addresses, TLS and SASL, for Kafka's tools and Java clients",
       "  librdkafka.properties  the same for kcat, and for Python, Go and .NET clients;",
@@ -40,15 +40,25 @@ import picocli.CommandLine.ParentCommand;
       "  kafka-topics.sh --bootstrap-server 10.0.0.11:9094 --list \\",
       "    --command-config orders/client.properties",
       "  kcat -F orders/librdkafka.properties -L",
-      "  groundwork client etl -i hosts.yaml -o etl --keytab etl.keytab"
+      "  groundwork client etl -i hosts.yaml -o etl --keytab etl.keytab",
+      "  groundwork client --console -i hosts.yaml -o console"
     })
 public final class ClientCommand implements Callable<Integer> {
   @ParentCommand private GlobalOptions options = new GlobalOptions();
 
   @Mixin private GeneratedFiles generated = new GeneratedFiles();
 
-  @Parameters(paramLabel = "USER", description = "Name of a user in components.security.users.")
+  @Parameters(
+      paramLabel = "USER",
+      arity = "0..1",
+      description = "Name of a user in components.security.users.")
   private String user = "";
+
+  @Option(
+      names = "--console",
+      description =
+          "In place of USER: write console.txt with the generated login of kafka-console, which is read from the Kubernetes cluster.")
+  private boolean console;
 
   @Option(
       names = "--client-id",
@@ -89,7 +99,14 @@ public final class ClientCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new CommandExecution(options, CommandKind.REPORT).runOffline(this::write);
+    CommandExecution execution =
+        new CommandExecution(options, console ? CommandKind.KUBECONFIG : CommandKind.REPORT);
+    if (console != user.isEmpty()) {
+      return execution.refuse(
+          "client needs either USER or --console",
+          "Name a user of components.security.users, or give only --console.");
+    }
+    return console ? execution.run(new ConsoleLoginFile(generated)) : execution.runOffline(this::write);
   }
 
   private void write(Inventory inventory, Report report) {

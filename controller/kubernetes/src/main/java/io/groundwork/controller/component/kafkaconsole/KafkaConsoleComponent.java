@@ -1,11 +1,15 @@
 package io.groundwork.controller.component.kafkaconsole;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.resource.KubernetesPassword;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.InstalledValues;
 import io.groundwork.controller.component.IpAddresses;
+import io.groundwork.controller.component.LiveCheck;
+import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -15,15 +19,20 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
+import io.groundwork.controller.component.kubernetes.NodePortServices;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
+import io.groundwork.controller.component.kubernetes.StatefulService;
+import io.groundwork.controller.component.kubernetes.WorkloadChecklist;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
 import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.controller.component.kuberneteskafka.KubernetesKafka;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.security.SecuritySettings.Encryption;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -33,12 +42,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a web console for Kafka in the Kubernetes cluster: Kafbat UI. */
 @AutoService(Component.class)
 public final class KafkaConsoleComponent implements KubernetesWorkload, InstalledValues {
   private static final String NAME = ConsoleManifest.NAME;
+  private static final String LOCKED_OUT =
+      "the console connects without TLS, which these brokers refuse";
+  private static final String ALLOW_PLAINTEXT =
+      "set security.encryption to both or none, which lets every client in without a login";
 
   @Override
   public ComponentSchema schema() {
@@ -62,20 +76,48 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
     settings.check(host -> WorkloadRules.nodePorts(settings(host).nodePort(), 1), "node_port");
     settings.check(host -> user(settings(host).user()), "user");
     settings.check(host -> brokers(inventory), "brokers");
-    settings.check(host -> encryption(inventory, settings(host)), "brokers");
+    settings.check(host -> encryption(inventory), "brokers");
     settings.check(host -> password(settings(host).password()), "password");
   }
 
-  /** The console's health does not depend on Kafka, so no gate would notice this. */
-  private static @Nullable Violation encryption(
-      Inventory inventory, KafkaConsoleSettings settings) {
-    return settings.brokers() == null
-            && KubernetesKafka.endpoint(inventory).isEmpty()
-            && SecuritySettings.wanted(inventory) == EncryptionStage.REQUIRED
-        ? Violation.warning(
-            "the console connects without TLS, which these brokers refuse",
-            "set security.encryption: both, or remove the role " + NAME)
+  /** The default is left to the review, because a repair must work without that line. */
+  private static @Nullable Violation encryption(Inventory inventory) {
+    return WorkloadRules.states(inventory, Encryption.REQUIRED) && isLockedOut(inventory)
+        ? new Violation(LOCKED_OUT, "remove the role " + NAME + ", or " + ALLOW_PLAINTEXT)
         : null;
+  }
+
+  /** The console's health does not depend on Kafka, so no gate would notice this. */
+  private static boolean isLockedOut(Inventory inventory) {
+    List<String> servers = List.of(servers(inventory).split(",", -1));
+    return SecuritySettings.wanted(inventory) == EncryptionStage.REQUIRED
+        && inventory.with("kafka").stream().anyMatch(host -> servers.contains(broker(host)));
+  }
+
+  @Override
+  public LiveChecks liveChecks(PlanContext planContext) {
+    if (planContext.inventory().with(NAME).isEmpty()) {
+      return LiveChecks.NONE;
+    }
+    return LiveChecks.of(
+        nodePorts(planContext).exposure(),
+        LiveCheck.EXPOSURE.check((queries, findings) -> {
+          if (isLockedOut(planContext.inventory())) {
+            findings.add(
+                Finding.error(
+                    null,
+                    WorkloadChecklist.CONSOLE_LOCKED_OUT,
+                    LOCKED_OUT,
+                    "without security.encryption, the inventory means required",
+                    "Remove the role " + NAME + ", or " + ALLOW_PLAINTEXT + "."));
+          }
+        }));
+  }
+
+  private static NodePortServices nodePorts(PlanContext planContext) {
+    KafkaConsoleSettings settings = settings(planContext.inventory().with(NAME).get(0));
+    return new NodePortServices(
+        planContext, NAME, settings.namespace(), NAME + "()", settings.nodePort());
   }
 
   /** Spring reads {NAME} at the beginning as a hash's algorithm, and fills in ${NAME}. */
@@ -125,23 +167,25 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
   public HostRequirements requirements(Inventory inventory, Host host) {
     return new HostRequirements()
         .ports(
-            List.of(
-                RequiredPort.tcp("the port of Kafka's console", settings(host).nodePort())
-                    .fromClients()));
+            Stream.ofNullable(settings(host).nodePort())
+                .map(port -> RequiredPort.tcp("the port of Kafka's console", port).fromClients())
+                .toList());
   }
 
   @Override
   public List<ManifestFile> manifests(Inventory inventory) {
     List<Host> hosts = inventory.with(NAME);
-    if (hosts.isEmpty()) {
-      return List.of();
-    }
+    return hosts.isEmpty() ? List.of() : manifests(inventory, settings(hosts.get(0)).nodePort());
+  }
+
+  private static List<ManifestFile> manifests(Inventory inventory, @Nullable Integer nodePort) {
     ConsoleManifest console =
         new ConsoleManifest(
-            settings(hosts.get(0)),
+            settings(inventory.with(NAME).get(0)),
             PodPlacement.of(inventory, NAME),
             inventory.cluster(),
-            servers(inventory));
+            servers(inventory),
+            nodePort);
     List<ManifestFile> manifests = new ArrayList<>();
     if (console.hasPassword()) {
       String secret = Templates.render("kubernetes/console-password.yaml", console);
@@ -166,18 +210,26 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
 
   @Override
   public List<Phase> phases(PlanContext planContext) {
-    List<ManifestFile> manifests = manifests(planContext.inventory());
-    return WorkloadPhases.controlPlane(planContext)
-        .filter(host -> !manifests.isEmpty())
-        .map(host ->
-            List.of(
-                WorkloadPhases.apply(
-                    planContext,
-                    NAME,
-                    host,
-                    manifests,
-                    List.of(ready(planContext.inventory(), host)))))
-        .orElse(List.of());
+    Inventory inventory = planContext.inventory();
+    Host host = WorkloadPhases.controlPlane(planContext).orElse(null);
+    if (inventory.with(NAME).isEmpty() || host == null) {
+      return List.of();
+    }
+    KafkaConsoleSettings settings = settings(inventory.with(NAME).get(0));
+    List<Resource> resources = new ArrayList<>(List.of(WorkloadPhases.directory()));
+    if (settings.password() == null) {
+      resources.add(
+          new KubernetesPassword(
+              settings.namespace(), ConsoleManifest.GENERATED, StatefulService.selector(NAME)));
+    }
+    NodePortServices nodePorts = nodePorts(planContext);
+    manifests(inventory, nodePorts.first())
+        .forEach(manifest -> resources.addAll(WorkloadPhases.objects(planContext, manifest)));
+    List<Phase> phases = new ArrayList<>(nodePorts.review(host));
+    phases.add(
+        WorkloadPhases.phase(
+            planContext, NAME, "Apply", host, resources, List.of(ready(inventory, host))));
+    return phases;
   }
 
   private static WorkloadReady ready(Inventory inventory, Host controlPlane) {
@@ -193,8 +245,15 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
   public List<String> endpoints(PlanContext planContext) {
     return PodPlacement.of(planContext.inventory(), NAME).hosts().stream()
         .limit(1)
-        .map(host -> IpAddresses.endpoint(host.address(), settings(host).nodePort()))
-        .map(address -> "Kafka's console  http://" + address)
+        .map(host -> "Kafka's console  " + access(host, nodePorts(planContext).first()))
         .toList();
+  }
+
+  private static String access(Host host, @Nullable Integer nodePort) {
+    KafkaConsoleSettings settings = settings(host);
+    return (nodePort == null
+            ? "kubectl port-forward -n " + settings.namespace() + " service/" + NAME + " 8080"
+            : "http://" + IpAddresses.endpoint(host.address(), nodePort))
+        + (settings.password() == null ? "; login: groundwork client --console -o DIR" : "");
   }
 }

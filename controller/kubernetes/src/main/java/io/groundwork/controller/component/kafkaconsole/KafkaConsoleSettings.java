@@ -20,8 +20,12 @@ public record KafkaConsoleSettings(
             note =
                 "The console is installed there. Delete the former one first: it stays, and holds node_port.")
         String namespace,
-    @Setting(doc = "Port for browsers, on every node.", value = "30080") @OnChange(NO_RESTART)
-        int nodePort,
+    @Setting(doc = "Port for browsers, on every node, without TLS. Without it, use kubectl port-forward.")
+        @OnChange(
+            value = NO_RESTART,
+            note = "Removed: refused while its service has the port.",
+            see = "docs/guides/kubernetes-workloads.md#connect-from-outside")
+        @Nullable Integer nodePort,
     @Setting(
             doc =
                 "Brokers to connect to, as HOST:PORT,... Default: kubernetes-kafka, else the hosts"
@@ -33,7 +37,7 @@ public record KafkaConsoleSettings(
         String user,
     @Setting(
             doc =
-                "Password, from the environment or a file. Without one, everybody can see the"
-                    + " console, but change nothing.")
+                "Password, from the environment or a file. Its user can change Kafka. Default: a"
+                    + " generated one, with which the console is read-only.")
         @OnChange(value = POD_RESTART, see = "docs/guides/kubernetes-workloads.md")
         @Nullable Secret password) {}

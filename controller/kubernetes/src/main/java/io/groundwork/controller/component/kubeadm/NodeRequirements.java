@@ -93,6 +93,10 @@ final class NodeRequirements {
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null && KubeNode.settings(host).controlPlane()) {
       requirements.request(Keepalived.requests());
+      if (!inventory.with("kubernetes-kafka").isEmpty()
+          || !inventory.with("kafka-console").isEmpty()) {
+        requirements.request(new FactRequest.NodePorts());
+      }
       ControlPlaneServer.all(cluster).forEach(each -> requirements.options(each.filesOfNode()));
       requirements.data(
           List.of(KubernetesMember.ETCD_DATA),

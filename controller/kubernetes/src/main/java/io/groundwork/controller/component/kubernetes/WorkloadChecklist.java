@@ -11,6 +11,11 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
           "chart-namespace",
           "the [release of a chart](docs/guides/kubernetes-charts.md#remove-rename-or-move-a-release) is in another namespace than its entry says");
+  public static final Check CONSOLE_LOCKED_OUT =
+      Check.of(
+              "console-locked-out",
+              "`kafka-console` [has no TLS](docs/guides/kubernetes-workloads.md#encryption), which its brokers require")
+          .reportedBy("`plan`, `install`");
   public static final Check CONTROLLED_FIELD =
       Check.of(
           "controlled-field",
@@ -27,6 +32,11 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
           "kept-fields",
           "warning: [a field stays](docs/guides/kubernetes-manifests.md#who-owns-a-field) although the manifest lacks it");
+  public static final Check NODE_PORT =
+      Check.of(
+              "node-port",
+              "Kafka's pods or its console have [a node port](docs/guides/kubernetes-workloads.md#connect-from-outside) that the inventory does not state")
+          .reportedBy("`plan`, `install`");
   public static final Check PORT_CHANGE =
       Check.of(
               "port-change",
@@ -48,6 +58,12 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
           "skipped-hook",
           "warning: a manifest has a chart's hook for a deletion, a rollback or a test, which is not applied");
+  public static final Check UNENCRYPTED =
+      Check.of(
+              "unencrypted/…",
+              "`security.encryption` asks for TLS, which [the pods of this role lack](docs/guides/kubernetes-workloads.md#encryption)")
+          .reportedBy("`validate`")
+          .acceptableWith("kubeadm");
   public static final Check VOLUME_IN_USE =
       Check.of(
               "volume-in-use",

@@ -4,6 +4,7 @@ import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesObjects;
+import io.groundwork.agent.resource.KubernetesPassword;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.InventorySecrets;
@@ -97,7 +98,10 @@ public final class WorkloadPhases {
     List<Resource> work =
         resources.stream()
             .filter(each ->
-                !(waits && (each instanceof KubernetesObjects || each instanceof HelmRelease)))
+                !(waits
+                    && (each instanceof KubernetesObjects
+                        || each instanceof KubernetesPassword
+                        || each instanceof HelmRelease)))
             .toList();
     Phase phase = new Phase(component, title, Map.of(controlPlane.name(), work));
     return AppliedManifests.alsoOnFutureFirst(planContext, waits ? phase : phase.withGates(gates));
@@ -132,7 +136,7 @@ public final class WorkloadPhases {
   }
 
   /** Returns the file and the objects in it. */
-  private static List<Resource> objects(PlanContext planContext, ManifestFile manifest) {
+  public static List<Resource> objects(PlanContext planContext, ManifestFile manifest) {
     String name = manifest.name().replace(".yaml", "");
     String text = manifest.isSecret() ? "" : manifest.text();
     return List.of(file(planContext, manifest), new KubernetesObjects(name, text, manifest.path()));

@@ -3,7 +3,10 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.security.SecuritySettings.Encryption;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
+import io.groundwork.controller.report.Check;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.Problems;
@@ -52,6 +55,33 @@ public final class WorkloadRules {
     }
   }
 
+  /** Refuses a stated encryption beside pods without TLS, until their hosts accept that. */
+  public static void refuseEncryption(Inventory inventory, Problems problems, String component) {
+    Check limitation = WorkloadChecklist.UNENCRYPTED.about(component);
+    List<String> hosts =
+        inventory.with(component).stream()
+            .filter(host -> !limitation.isAcceptedBy(host))
+            .map(Host::name)
+            .toList();
+    if (!hosts.isEmpty()
+        && (states(inventory, Encryption.REQUIRED) || states(inventory, Encryption.BOTH))) {
+      problems.error(
+          component + " cannot apply this encryption: its pods have no TLS",
+          "if it is meant for other hosts, add accept: [%s] to %s; otherwise set encryption: none"
+              .formatted(limitation.id(), String.join(", ", hosts)),
+          "components",
+          SecuritySettings.NAME,
+          "encryption");
+    }
+  }
+
+  /** Checks whether the file has this encryption, and not only means it by default. */
+  public static boolean states(Inventory inventory, Encryption encryption) {
+    return inventory.with(SecuritySettings.NAME).stream()
+        .map(host -> host.settings(SecuritySettings.NAME, SecuritySettings.class))
+        .anyMatch(settings -> settings.encryption() == encryption);
+  }
+
   /** Requires a valid name for a namespace. */
   public static @Nullable Violation namespace(String name) {
     return NAME.matcher(name).matches() && name.length() <= LONGEST_NAME
@@ -80,8 +110,8 @@ public final class WorkloadRules {
   }
 
   /** Requires that these ports can be opened on the nodes. */
-  public static @Nullable Violation nodePorts(int first, int count) {
-    return first >= FIRST_NODE_PORT && first + count - 1 <= LAST_NODE_PORT
+  public static @Nullable Violation nodePorts(@Nullable Integer first, int count) {
+    return first == null || (first >= FIRST_NODE_PORT && first + count - 1 <= LAST_NODE_PORT)
         ? null
         : new Violation(
             count == 1

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Common defaults for the gates of the brokers, which are checked from a control plane node. */
 interface BrokerGate extends Gate {
@@ -32,13 +33,15 @@ interface BrokerGate extends Gate {
     return List.of(controlPlane());
   }
 
-  /** Returns the addresses that brokers advertise outside of the cluster, by id. */
-  static Map<String, String> endpoints(List<PodAddress> pods, int firstNodePort) {
+  /** Returns the addresses that brokers advertise to clients that are no pods, by id. */
+  static Map<String, String> endpoints(List<PodAddress> pods, @Nullable Integer firstNodePort) {
     Map<String, String> endpoints = new TreeMap<>();
     for (PodAddress pod : pods) {
       endpoints.put(
           String.valueOf(pod.ordinal()),
-          IpAddresses.endpoint(pod.node(), firstNodePort + pod.ordinal()));
+          firstNodePort == null
+              ? IpAddresses.endpoint(pod.address(), KubernetesKafka.EXTERNAL_PORT)
+              : IpAddresses.endpoint(pod.node(), firstNodePort + pod.ordinal()));
     }
     return endpoints;
   }

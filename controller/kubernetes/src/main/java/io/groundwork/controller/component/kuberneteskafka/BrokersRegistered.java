@@ -7,13 +7,14 @@ import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubernetes.PodAddress;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Passes when all brokers are registered with the addresses at which clients outside of the cluster
+ * Passes when all brokers are registered with the addresses at which clients outside of the pods
  * can reach them, and when the cluster has an active controller.
  */
 record BrokersRegistered(
-    String controlPlane, StatefulService service, int firstNodePort, boolean isKraft)
+    String controlPlane, StatefulService service, @Nullable Integer firstNodePort, boolean isKraft)
     implements BrokerGate {
   private static final int METADATA_MILLIS = 20_000;
 

@@ -13,6 +13,7 @@ import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The Kafka cluster that an inventory describes in a Kubernetes cluster. */
 public final class KubernetesKafka {
@@ -58,12 +59,18 @@ public final class KubernetesKafka {
 
   /** Returns the service; empty without the component or without a cluster. */
   static Optional<StatefulService> service(Inventory inventory) {
-    return inventory.with(NAME).isEmpty()
-        ? Optional.empty()
-        : KubernetesCluster.of(inventory).map(cluster -> service(inventory, cluster));
+    return inventory.with(NAME).stream()
+        .findFirst()
+        .flatMap(host -> service(inventory, settings(host).nodePort()));
   }
 
-  private static StatefulService service(Inventory inventory, KubernetesCluster cluster) {
+  /** Returns the service with this first node port, or with none. */
+  static Optional<StatefulService> service(Inventory inventory, @Nullable Integer nodePort) {
+    return KubernetesCluster.of(inventory).map(cluster -> service(inventory, cluster, nodePort));
+  }
+
+  private static StatefulService service(
+      Inventory inventory, KubernetesCluster cluster, @Nullable Integer nodePort) {
     KubernetesKafkaSettings settings = settings(inventory.with(NAME).get(0));
     int replicas = replicas(inventory);
     BrokerConfig config = new BrokerConfig(inventory, settings, replicas);
@@ -74,33 +81,38 @@ public final class KubernetesKafka {
         replicas,
         PodPlacement.of(inventory, NAME),
         cluster.version(),
-        container(settings),
+        container(settings, nodePort),
         new Storage(settings.storageClass(), settings.size()),
         CATCH_UP_SECONDS,
-        files(settings, config),
+        files(settings, config, nodePort),
         ConfigFile.ofProgram(KubernetesKafka.class, "empty-volume.sh").text(),
         settings.isKraft() ? config.permanentFiles() : List.of());
   }
 
-  private static Container container(KubernetesKafkaSettings settings) {
+  private static Container container(KubernetesKafkaSettings settings, @Nullable Integer nodePort) {
     List<Port> ports = new ArrayList<>();
     ports.add(new Port("internal", settings.port()));
     ports.add(new Port("external", EXTERNAL_PORT));
     if (settings.isKraft()) {
       ports.add(new Port("controller", CONTROLLER_PORT));
     }
+    List<Variable> environment =
+        new ArrayList<>(
+            List.of(
+                Variable.ofField("POD", "metadata.name"),
+                Variable.ofField("NODE_ADDRESS", nodePort == null ? "status.podIP" : "status.hostIP"),
+                Variable.of("HEAP", settings.heap()),
+                Variable.of("DOMAIN", domain(settings)),
+                Variable.of("PORT", settings.port())));
+    if (nodePort != null) {
+      environment.add(Variable.of("FIRST_NODE_PORT", nodePort));
+    }
     return new Container(
         settings.image() == null ? "apache/kafka:" + settings.version() : settings.image(),
         settings.heap(),
         ports,
         List.of(),
-        List.of(
-            Variable.ofField("POD", "metadata.name"),
-            Variable.ofField("NODE_ADDRESS", "status.hostIP"),
-            Variable.of("HEAP", settings.heap()),
-            Variable.of("DOMAIN", domain(settings)),
-            Variable.of("PORT", settings.port()),
-            Variable.of("FIRST_NODE_PORT", settings.nodePort())));
+        environment);
   }
 
   /** Returns what follows a pod's name in its address. */
@@ -108,12 +120,26 @@ public final class KubernetesKafka {
     return StatefulService.headless(SERVICE) + "." + settings.namespace() + ".svc";
   }
 
-  private static List<ConfigFile> files(KubernetesKafkaSettings settings, BrokerConfig config) {
+  /**
+   * Without a node port, the listener EXTERNAL advertises the pod's own address, at which the gates
+   * ask from a node. The script has no branch for it, because an edit would restart all brokers.
+   */
+  private static ConfigFile startScript(@Nullable Integer nodePort) {
+    ConfigFile script = ConfigFile.ofProgram(KubernetesKafka.class, "start.sh");
+    return nodePort == null
+        ? new ConfigFile(
+            script.name(),
+            script.text().replace("$((FIRST_NODE_PORT + id))", String.valueOf(EXTERNAL_PORT)))
+        : script;
+  }
+
+  private static List<ConfigFile> files(
+      KubernetesKafkaSettings settings, BrokerConfig config, @Nullable Integer nodePort) {
     String log = settings.isKraft() ? "log4j2.yaml" : "log4j.properties";
     return List.of(
         config.serverProperties(),
         ConfigFile.ofProgram(KubernetesKafka.class, log),
-        ConfigFile.ofProgram(KubernetesKafka.class, "start.sh"),
+        startScript(nodePort),
         ConfigFile.ofProgram(KubernetesKafka.class, "messages.sh"),
         ConfigFile.ofProgram(KubernetesKafka.class, "program.sh"),
         ConfigFile.ofVolumeCheck());

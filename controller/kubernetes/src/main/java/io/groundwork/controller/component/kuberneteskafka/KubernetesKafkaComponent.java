@@ -20,6 +20,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
+import io.groundwork.controller.component.kubernetes.NodePortServices;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.controller.component.kubernetes.UnlistedWorkload;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Runs Kafka in the Kubernetes cluster, on the hosts with the role. */
 @AutoService(Component.class)
@@ -61,7 +63,10 @@ public final class KubernetesKafkaComponent
    */
   @Override
   public HostRequirements requirements(Inventory inventory, Host host) {
-    int first = KubernetesKafka.settings(host).nodePort();
+    Integer first = KubernetesKafka.settings(host).nodePort();
+    if (first == null) {
+      return new HostRequirements();
+    }
     return new HostRequirements()
         .ports(
             List.of(
@@ -100,13 +105,20 @@ public final class KubernetesKafkaComponent
   @Override
   public List<ManifestFile> manifests(Inventory inventory) {
     return KubernetesKafka.service(inventory)
-        .map(service -> service.manifest() + nodePorts(inventory, service).manifest())
-        .map(text -> List.of(new ManifestFile(NAME + ".yaml", text)))
+        .map(service -> manifests(service, settings(inventory).nodePort()))
         .orElse(List.of());
   }
 
-  private static BrokerNodePorts nodePorts(Inventory inventory, StatefulService service) {
-    return new BrokerNodePorts(service, settings(inventory).nodePort());
+  private static List<ManifestFile> manifests(StatefulService service, @Nullable Integer nodePort) {
+    String ports = nodePort == null ? "" : new BrokerNodePorts(service, nodePort).manifest();
+    return List.of(new ManifestFile(NAME + ".yaml", service.manifest() + ports));
+  }
+
+  private static NodePortServices nodePorts(PlanContext planContext) {
+    KubernetesKafkaSettings settings = settings(planContext.inventory());
+    String names = KubernetesKafka.SERVICE + "-(\\d{1,4})-external";
+    return new NodePortServices(
+        planContext, NAME, settings.namespace(), names, settings.nodePort());
   }
 
   private static KubernetesKafkaSettings settings(Inventory inventory) {
@@ -120,7 +132,11 @@ public final class KubernetesKafkaComponent
 
   @Override
   public LiveChecks liveChecks(PlanContext planContext) {
+    if (planContext.inventory().with(NAME).isEmpty()) {
+      return LiveChecks.NONE;
+    }
     return LiveChecks.of(
+        nodePorts(planContext).exposure(),
         LiveCheck.EDITS.check((nodeQueries, findings) -> {
           ClusterObjects objects = new ClusterObjects(planContext, nodeQueries);
           KubernetesKafka.service(planContext.inventory())
@@ -144,23 +160,27 @@ public final class KubernetesKafkaComponent
   @Override
   public List<Phase> phases(PlanContext planContext) {
     Inventory inventory = planContext.inventory();
-    Optional<StatefulService> service = KubernetesKafka.service(inventory);
-    Optional<Host> controlPlane = WorkloadPhases.controlPlane(planContext);
-    return service.isEmpty() || controlPlane.isEmpty()
-        ? List.of()
-        : phases(planContext, controlPlane.get(), service.get());
+    Host controlPlane = WorkloadPhases.controlPlane(planContext).orElse(null);
+    if (inventory.with(NAME).isEmpty() || controlPlane == null) {
+      return List.of();
+    }
+    NodePortServices nodePorts = nodePorts(planContext);
+    List<Phase> phases = new ArrayList<>(nodePorts.review(controlPlane));
+    phases.addAll(phases(planContext, controlPlane, nodePorts.first()));
+    return phases;
   }
 
-  private List<Phase> phases(PlanContext planContext, Host controlPlane, StatefulService service) {
+  private static List<Phase> phases(
+      PlanContext planContext, Host controlPlane, @Nullable Integer first) {
     KubernetesKafkaSettings settings = settings(planContext.inventory());
+    StatefulService service = KubernetesKafka.service(planContext.inventory(), first).orElseThrow();
     String host = controlPlane.name();
-    int first = settings.nodePort();
     PartitionsLed partitionsLed = new PartitionsLed(host, service, first);
     return WorkloadPhases.ofStatefulService(
         planContext,
         NAME,
         controlPlane,
-        manifests(planContext.inventory()),
+        manifests(service, first),
         service,
         List.of(
             WorkloadReady.of(NAME, host, service),
@@ -183,7 +203,7 @@ public final class KubernetesKafkaComponent
         ? List.of()
         : List.of(
             new OtherPodsInSync(
-                controlPlane.get(), service.get(), settings(inventory).nodePort(), host));
+                controlPlane.get(), service.get(), nodePorts(planContext).first(), host));
   }
 
   /** Returns the port of each broker at a node; any node forwards any of them. */
@@ -193,16 +213,17 @@ public final class KubernetesKafkaComponent
     if (inventory.with(NAME).isEmpty()) {
       return List.of();
     }
+    String inside = "in the cluster " + KubernetesKafka.endpoint(inventory).orElseThrow();
+    Integer first = nodePorts(planContext).first();
+    if (first == null) {
+      return List.of("Kafka on Kubernetes  " + inside);
+    }
     List<Host> nodes = PodPlacement.of(inventory, NAME).hosts();
     List<String> outside = new ArrayList<>();
     for (int id = 0; id < KubernetesKafka.replicas(inventory); id++) {
       String address = nodes.get(id % nodes.size()).address();
-      outside.add(IpAddresses.endpoint(address, settings(inventory).nodePort() + id));
+      outside.add(IpAddresses.endpoint(address, first + id));
     }
-    return List.of(
-        "Kafka on Kubernetes  "
-            + String.join(",", outside)
-            + "; in the cluster "
-            + KubernetesKafka.endpoint(inventory).orElseThrow());
+    return List.of("Kafka on Kubernetes  " + String.join(",", outside) + "; " + inside);
   }
 }

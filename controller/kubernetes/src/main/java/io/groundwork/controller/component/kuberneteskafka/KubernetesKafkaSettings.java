@@ -44,10 +44,12 @@ public record KubernetesKafkaSettings(
     @Setting(
             doc =
                 "Port for clients outside, on every node: broker 0 has this one, broker 1 the next,"
-                    + " and so on.",
-            value = "30092")
-        @OnChange(POD_RESTART)
-        int nodePort,
+                    + " and so on. It has no TLS and no login. Without it, only pods can connect.")
+        @OnChange(
+            value = POD_RESTART,
+            note = "Removed: refused while its services exist.",
+            see = "docs/guides/kubernetes-workloads.md#connect-from-outside")
+        @Nullable Integer nodePort,
     @Setting(doc = "Storage class of the volumes.", required = true)
         @OnChange(value = REFUSED, note = "The API server refuses it, and no object changes.")
         String storageClass,

@@ -54,6 +54,7 @@ final class KubernetesKafkaValidation {
       return;
     }
     WorkloadRules.requireCluster(inventory, problems, NAME);
+    WorkloadRules.refuseEncryption(inventory, problems, NAME);
     WorkloadRules.requireSameSettings(inventory, problems, NAME);
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
     int replicas = KubernetesKafka.replicas(inventory);

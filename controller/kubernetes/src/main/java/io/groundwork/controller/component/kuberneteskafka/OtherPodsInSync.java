@@ -13,21 +13,23 @@ import io.groundwork.controller.component.kafka.partitions.PartitionStatus;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes when the broker on a node may be evicted: all replicas of the other brokers are in sync.
  * The disruption budget cannot ensure that, because a pod is ready as soon as it listens.
  */
-record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int firstNodePort, Host node)
+record OtherPodsInSync(Host controlPlaneHost, StatefulService service, @Nullable Integer firstNodePort, Host node)
     implements BrokerGate {
   private static final int QUERY_MILLIS = 30_000;
-  private static final List<String> COLUMNS = List.of(".metadata.name", ".spec.nodeName");
+  private static final Pattern POD = Pattern.compile("(?m)^\\S+-([0-9]{1,6})\t(\\S+)\t?(\\S*)$");
+  private static final List<String> COLUMNS =
+      List.of(".metadata.name", ".spec.nodeName", ".status.podIP");
 
   @Override
   public String controlPlane() {
@@ -59,31 +61,32 @@ record OtherPodsInSync(Host controlPlaneHost, StatefulService service, int first
   }
 
   private Verdict check(Answer.Text pods, NodeQueries nodeQueries) {
-    Pattern own =
-        Pattern.compile(".*-([0-9]{1,6})\t" + Pattern.quote(KubernetesCluster.nodeName(node)));
-    List<Integer> ids =
-        pods.text()
-            .lines()
-            .map(own::matcher)
-            .filter(Matcher::matches)
-            .map(pod -> Integer.valueOf(pod.group(1)))
-            .toList();
+    List<Integer> ids = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (MatchResult pod : POD.matcher(pods.text()).results().toList()) {
+      int id = Integer.parseInt(pod.group(1));
+      if (pod.group(2).equals(KubernetesCluster.nodeName(node))) {
+        ids.add(id);
+      } else if (firstNodePort != null) {
+        // Every node forwards the ports of all brokers.
+        others.add(IpAddresses.endpoint(controlPlaneHost.address(), firstNodePort + id));
+      } else if (!pod.group(3).isEmpty()) {
+        others.add(IpAddresses.endpoint(pod.group(3), KubernetesKafka.EXTERNAL_PORT));
+      }
+    }
     if (ids.isEmpty()) {
       return new Verdict.Pass("no broker runs there");
     }
     return service.replicas() == 1
         ? new Verdict.Pass("the only broker; Kafka is offline until it is back")
-        : evaluate(ids, nodeQueries);
+        : evaluate(ids, others, nodeQueries);
   }
 
-  /** Every node forwards the ports of all brokers. */
-  private Verdict evaluate(List<Integer> ids, NodeQueries nodeQueries) {
-    String others =
-        IntStream.range(0, service.replicas())
-            .filter(id -> !ids.contains(id))
-            .mapToObj(id -> IpAddresses.endpoint(controlPlaneHost.address(), firstNodePort + id))
-            .collect(Collectors.joining(","));
-    MetadataSource source = MetadataSource.ofBrokers(others);
+  private Verdict evaluate(List<Integer> ids, List<String> others, NodeQueries nodeQueries) {
+    if (others.isEmpty()) {
+      return new Verdict.NotYet("no other broker has an address");
+    }
+    MetadataSource source = MetadataSource.ofBrokers(String.join(",", others));
     KafkaQuery.Partitions query =
         new KafkaQuery.Partitions(
             source, new BrokerSet(ids, false), List.of(), false, 0, QUERY_MILLIS);

@@ -9,9 +9,10 @@ import io.groundwork.controller.component.kubernetes.PodAddress;
 import io.groundwork.controller.component.kubernetes.StatefulService;
 import java.time.Duration;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Passes when every partition has a leader. A pod is ready, and registers, also without that. */
-record PartitionsLed(String controlPlane, StatefulService service, int firstNodePort)
+record PartitionsLed(String controlPlane, StatefulService service, @Nullable Integer firstNodePort)
     implements BrokerGate {
   @Override
   public String name() {

@@ -36,6 +36,7 @@ final class KubernetesZooKeeperValidation {
       return;
     }
     WorkloadRules.requireCluster(inventory, problems, NAME);
+    WorkloadRules.refuseEncryption(inventory, problems, NAME);
     WorkloadRules.requireSameSettings(inventory, problems, NAME);
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
     int replicas = KubernetesZooKeeper.replicas(inventory);

@@ -24,6 +24,7 @@ final class PulsarValidation {
       return;
     }
     WorkloadRules.requireCluster(inventory, problems, NAME);
+    WorkloadRules.refuseEncryption(inventory, problems, NAME);
     WorkloadRules.requireSameSettings(inventory, problems, NAME);
     SettingProblems settings = new SettingProblems(inventory, problems, NAME);
     settings.check(host -> chart(inventory, of(host)), "chart");

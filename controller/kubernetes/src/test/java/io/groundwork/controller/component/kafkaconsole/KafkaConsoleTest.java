@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KubernetesObjects;
+import io.groundwork.agent.resource.KubernetesPassword;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import org.junit.jupiter.api.Test;
 
@@ -17,10 +18,12 @@ class KafkaConsoleTest {
   }
 
   @Test
-  void withoutAPasswordTheConsoleIsReadOnly() {
+  void withoutAPasswordTheConsoleHasAGeneratedOneAndIsReadOnly() {
     assertThat(deployment())
         .contains("KAFKA_CLUSTERS_0_READONLY, value: \"true\"", "value: \"kafka.kafka.svc:9092\"")
-        .doesNotContain("AUTH_TYPE");
+        .contains("AUTH_TYPE, value: LOGIN_FORM", "secretKeyRef: {name: kafka-console-read-only,");
+    assertThat(cluster.resource(KubernetesPassword.class, "kafka-console", "node1").name())
+        .isEqualTo("kafka-console-read-only");
   }
 
   @Test
@@ -28,7 +31,9 @@ class KafkaConsoleTest {
     cluster.set("/components/kafka-console/password", "geheim");
     assertThat(deployment())
         .contains("AUTH_TYPE", "secretKeyRef")
-        .doesNotContain("READONLY", "geheim");
+        .doesNotContain("READONLY", "geheim", "read-only");
+    assertThat(cluster.resources("kafka-console", "node1"))
+        .noneMatch(KubernetesPassword.class::isInstance);
     File secret =
         cluster.file(
             "/etc/kubernetes/groundwork/kafka-console-password.yaml", "kafka-console", "node1");

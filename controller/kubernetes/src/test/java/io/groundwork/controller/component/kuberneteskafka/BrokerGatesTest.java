@@ -22,6 +22,10 @@ import org.junit.jupiter.api.Test;
 
 /** Checks what proves that brokers in pods can be reached. */
 class BrokerGatesTest {
+  private static final String NODE_PORT = "/components/kubernetes-kafka/node_port";
+
+  private final PlanContextBuilder cluster =
+      PlanContextBuilder.example("kafka-on-kubernetes.yaml").set(NODE_PORT, "30092");
   private final List<NodeQuery<?>> asked = new ArrayList<>();
   private final Map<Integer, String> registry =
       new TreeMap<>(
@@ -54,7 +58,7 @@ class BrokerGatesTest {
 
   private Verdict check(String name) {
     Gate gate =
-        PlanContextBuilder.example("kafka-on-kubernetes.yaml").gates("kubernetes-kafka").stream()
+        cluster.gates("kubernetes-kafka").stream()
             .filter(each -> each.name().equals(name))
             .findFirst()
             .orElseThrow();
@@ -88,7 +92,7 @@ class BrokerGatesTest {
   void installAsksForTheElectionOfOfflinePartitionsOnly() {
     Step election =
         new KubernetesKafkaComponent()
-            .phases(PlanContextBuilder.example("kafka-on-kubernetes.yaml").planContext()).stream()
+            .phases(cluster.planContext()).stream()
                 .flatMap(phase -> phase.steps().stream())
                 .findFirst()
                 .orElseThrow();
@@ -110,7 +114,6 @@ class BrokerGatesTest {
   /** Otherwise, an installation with a broker that does not start could not be repeated. */
   @Test
   void theNodePortsAreNotTestedBeforeTheInstallation() {
-    PlanContextBuilder cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");
     assertThat(
             RequiredConnection.needed(
                 cluster.planContext(), List.of(new KubernetesKafkaComponent())))
@@ -152,8 +155,7 @@ class BrokerGatesTest {
                 "kafka", "kafka-0", "kafka", List.of("sh", "/config/messages.sh", "3"), 600_000));
   }
 
-  private static Verdict mayGo(String pods, List<Integer> inSync) {
-    PlanContextBuilder cluster = PlanContextBuilder.example("kafka-on-kubernetes.yaml");
+  private Verdict mayGo(String pods, List<Integer> inSync) {
     Gate gate =
         new KubernetesKafkaComponent()
             .gatesBeforeReboot(cluster.planContext(), cluster.host("node2"))
@@ -162,12 +164,29 @@ class BrokerGatesTest {
         gate,
         (host, query) -> {
           if (query instanceof KafkaQuery.Partitions partitions) {
+            asked.add(query);
             PartitionCounter counter = new PartitionCounter(partitions, List.of(0, 1, 2));
             counter.add(0, List.of(new Answer.PartitionReplicas("t", 0, List.of(0, 1, 2), inSync)));
             return new Answer.Partitions(List.of(0, 1, 2), 0, List.of(0, 1, 2), counter.counts());
           }
           return new Answer.Text(pods);
         });
+  }
+
+  @Test
+  void withoutANodePortTheGatesAskAtTheAddressesOfThePods() {
+    cluster.remove(NODE_PORT);
+    assertThat(check("brokers registered").why())
+        .isEqualTo("broker 0 is registered at 10.77.0.21:30092, not at 10.244.1.5:9094");
+    assertThat(check("messages from a node")).isEqualTo(new Verdict.Pass("proved"));
+    assertThat(((KafkaQuery.RoundTrip) asked.getLast()).brokers().values())
+        .containsExactlyInAnyOrder("10.244.1.5:9094", "10.244.3.5:9094", "10.244.2.5:9094");
+
+    String placed = "kafka-0\tnode1\t10.244.1.5\nkafka-1\tnode3\t\nkafka-2\tnode2\t10.244.2.5";
+    assertThat(mayGo(placed, List.of(0, 1))).isInstanceOf(Verdict.Pass.class);
+    assertThat(asked.getLast().toString()).contains("10.244.1.5:9094").doesNotContain("10.244.2.5");
+    assertThat(mayGo("kafka-2\tnode2\t10.244.2.5", List.of(0, 1)).why())
+        .isEqualTo("no other broker has an address");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,10 +27,12 @@ class BrokerStartTest {
   private static final String KAFKA_4 = "kafka-on-kubernetes.yaml";
 
   @TempDir Path root;
+  private @Nullable Integer nodePort = 30092;
 
   private PodScript pod(String example, String name) throws IOException {
     StatefulService service =
-        KubernetesKafka.service(PlanContextBuilder.example(example).inventory()).orElseThrow();
+        KubernetesKafka.service(PlanContextBuilder.example(example).inventory(), nodePort)
+            .orElseThrow();
     return new PodScript(root, service, name)
         .program("KAFKA_HOME", "libs")
         .variable("NODE_ADDRESS", "10.77.0.21");
@@ -45,6 +48,13 @@ class BrokerStartTest {
     return Stream.of(properties.getProperty(key).split(",", -1))
         .map(listener -> listener.substring(0, listener.indexOf(':')))
         .toList();
+  }
+
+  @Test
+  void withoutANodePortABrokerAdvertisesThePortOfItsPod() throws IOException {
+    nodePort = null;
+    assertThat(start(KAFKA_4, "kafka-2").getProperty("advertised.listeners"))
+        .endsWith("EXTERNAL://10.77.0.21:9094");
   }
 
   @ParameterizedTest
@@ -236,7 +246,7 @@ class BrokerStartTest {
 
   @Test
   void theCheckOfEmptyVolumesRestartsNoPodOfVersion120() {
-    assertThat(KubernetesKafka.service(PlanContextBuilder.example(KAFKA_4).inventory()))
+    assertThat(KubernetesKafka.service(PlanContextBuilder.example(KAFKA_4).inventory(), 30092))
         .map(StatefulService::checksum)
         .contains("d457166376f1d696");
   }
