@@ -24,7 +24,7 @@ public record KafkaConsoleSettings(
         @OnChange(
             value = NO_RESTART,
             note = "Removed: refused while its service has the port.",
-            see = "docs/guides/kubernetes-workloads.md#connect-from-outside")
+            see = "docs/reference/kubernetes.md#node-ports")
         @Nullable Integer nodePort,
     @Setting(
             doc =

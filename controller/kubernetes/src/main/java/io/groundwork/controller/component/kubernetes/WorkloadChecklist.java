@@ -14,7 +14,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check CONSOLE_LOCKED_OUT =
       Check.of(
               "console-locked-out",
-              "`kafka-console` [has no TLS](docs/guides/kubernetes-workloads.md#encryption), which its brokers require")
+              "`kafka-console` [has no TLS](docs/reference/kubernetes.md#encryption-beside-pods), which its brokers require")
           .reportedBy("`plan`, `install`");
   public static final Check CONTROLLED_FIELD =
       Check.of(
@@ -35,7 +35,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check NODE_PORT =
       Check.of(
               "node-port",
-              "Kafka's pods or its console have [a node port](docs/guides/kubernetes-workloads.md#connect-from-outside) that the inventory does not state")
+              "Kafka's pods or its console have [a node port](docs/reference/kubernetes.md#node-ports) that the inventory does not state")
           .reportedBy("`plan`, `install`");
   public static final Check PORT_CHANGE =
       Check.of(
@@ -61,7 +61,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check UNENCRYPTED =
       Check.of(
               "unencrypted/…",
-              "`security.encryption` asks for TLS, which [the pods of this role lack](docs/guides/kubernetes-workloads.md#encryption)")
+              "`security.encryption` asks for TLS, which [the pods of this role lack](docs/reference/kubernetes.md#encryption-beside-pods)")
           .reportedBy("`validate`")
           .acceptableWith("kubeadm");
   public static final Check VOLUME_IN_USE =

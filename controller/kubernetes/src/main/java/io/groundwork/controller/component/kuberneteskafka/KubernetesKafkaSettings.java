@@ -48,7 +48,7 @@ public record KubernetesKafkaSettings(
         @OnChange(
             value = POD_RESTART,
             note = "Removed: refused while its services exist.",
-            see = "docs/guides/kubernetes-workloads.md#connect-from-outside")
+            see = "docs/reference/kubernetes.md#node-ports")
         @Nullable Integer nodePort,
     @Setting(doc = "Storage class of the volumes.", required = true)
         @OnChange(value = REFUSED, note = "The API server refuses it, and no object changes.")
