@@ -27,12 +27,6 @@ public record LiveCheck<S>(Moment<S> moment, BiConsumer<S, Findings> body) {
    */
   public static final Moment<NodeQueries> MEMBERS = new Moment<>();
 
-  /**
-   * Before an install that is no repair: does it leave something open that the inventory does not
-   * ask for, or pretend a protection? It also runs if nothing would change.
-   */
-  public static final Moment<NodeQueries> EXPOSURE = new Moment<>();
-
   /** Before the first change: what would the planned changes cost? An error stops the run. */
   public static final Moment<Changes> CHANGES = new Moment<>();
 

@@ -99,11 +99,6 @@ public record ComponentChecks(RunContext context) {
     return inScope(live(hosts, asked, LiveCheck.EDITS));
   }
 
-  /** Finds what an install would leave open without being asked to. */
-  List<Finding> exposure(PlanContext hosts) {
-    return inScope(live(hosts, context::isSelected, LiveCheck.EXPOSURE));
-  }
-
   /** Finds members that the inventory lacks, or that are not ready for a migration. */
   List<Finding> members(PlanContext hosts, UnansweredChecks unanswered) {
     List<Findings> all = members(hosts, each -> isGuarded(each, hosts));

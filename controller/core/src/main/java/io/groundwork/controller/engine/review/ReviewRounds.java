@@ -63,11 +63,6 @@ final class ReviewRounds {
     losses.clear();
     outages.clear();
     boolean passes = context.report(change.ownFindings());
-    PlanContext hosts = change.plan().planContext();
-    if (command == ChangingCommand.INSTALL && !hosts.isRepair()) {
-      ComponentChecks components = new ComponentChecks(context.withInventory(hosts.inventory()));
-      passes &= report(components.exposure(hosts), setsAside);
-    }
     for (ReviewCheck check : checks(Round.PLAN)) {
       // A lost log belongs to a member that the change starts, so no repair can do without it.
       boolean isMet =

@@ -40,6 +40,7 @@ record UnenforcedProtection(RunContext context) {
     }
     return context.executor().map(checks, Findings::of).stream()
         .flatMap(each -> each.all().stream())
+        .distinct()
         .map(each -> isRepair(change) ? each.withLevel(Level.WARNING) : each)
         .toList();
   }

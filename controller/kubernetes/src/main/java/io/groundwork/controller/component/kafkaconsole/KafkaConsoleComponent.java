@@ -101,7 +101,7 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
     }
     return LiveChecks.of(
         nodePorts(planContext).exposure(),
-        LiveCheck.EXPOSURE.check((queries, findings) -> {
+        LiveCheck.PROTECTION.check((on, findings) -> {
           if (isLockedOut(planContext.inventory())) {
             findings.add(
                 Finding.error(

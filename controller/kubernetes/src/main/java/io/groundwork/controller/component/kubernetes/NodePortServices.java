@@ -52,8 +52,8 @@ public record NodePortServices(
   }
 
   /** Refuses ports that are not stated, and lists of clients that do not protect the stated ones. */
-  public LiveCheck<NodeQueries> exposure() {
-    return LiveCheck.EXPOSURE.check((queries, findings) -> {
+  public LiveCheck<?> exposure() {
+    return LiveCheck.PROTECTION.check((on, findings) -> {
       if (stated == null) {
         unstated(listed().orElse(List.of())).forEach(findings::add);
       } else {

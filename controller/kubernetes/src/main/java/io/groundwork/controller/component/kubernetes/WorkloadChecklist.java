@@ -15,7 +15,7 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
               "console-locked-out",
               "`kafka-console` [has no TLS](docs/reference/kubernetes.md#encryption-beside-pods), which its brokers require")
-          .reportedBy("`plan`, `install`");
+          .reportedBy("`check`, `plan`, `install`, `verify`");
   public static final Check CONTROLLED_FIELD =
       Check.of(
           "controlled-field",
@@ -36,7 +36,7 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
               "node-port",
               "Kafka's pods or its console have [a node port](docs/reference/kubernetes.md#node-ports) that the inventory does not state")
-          .reportedBy("`plan`, `install`");
+          .reportedBy("`check`, `plan`, `install`, `verify`");
   public static final Check PORT_CHANGE =
       Check.of(
               "port-change",

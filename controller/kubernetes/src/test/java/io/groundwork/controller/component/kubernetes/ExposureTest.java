@@ -18,6 +18,7 @@ import io.groundwork.controller.fixture.ProblemRecorder;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.inventory.Host;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,8 @@ class ExposureTest {
 
   private List<String> refusals(String component) {
     LiveChecks checks = PlanContextBuilder.component(component).liveChecks(cluster.planContext());
-    return Findings.of(found -> checks.run(LiveCheck.EXPOSURE, new FakeApiServer(), found))
+    var on = new LiveCheck.OnPlannedHost(cluster.host("node3"), Map.of(), new FakeApiServer());
+    return Findings.of(found -> checks.run(LiveCheck.PROTECTION, on, found))
         .all()
         .stream()
         .filter(finding -> finding.level() == Level.ERROR)
