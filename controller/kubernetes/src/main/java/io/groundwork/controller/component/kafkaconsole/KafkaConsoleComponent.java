@@ -29,7 +29,6 @@ import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.controller.component.kuberneteskafka.KubernetesKafka;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.component.security.SecuritySettings.Encryption;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Event.Finding;
@@ -82,7 +81,7 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
 
   /** The default is left to the review, because a repair must work without that line. */
   private static @Nullable Violation encryption(Inventory inventory) {
-    return WorkloadRules.states(inventory, Encryption.REQUIRED) && isLockedOut(inventory)
+    return SecuritySettings.stated(inventory).isPresent() && isLockedOut(inventory)
         ? new Violation(LOCKED_OUT, "remove the role " + NAME + ", or " + ALLOW_PLAINTEXT)
         : null;
   }

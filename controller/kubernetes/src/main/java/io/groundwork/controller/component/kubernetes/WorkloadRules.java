@@ -3,8 +3,8 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
+import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
-import io.groundwork.controller.component.security.SecuritySettings.Encryption;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Check;
 import io.groundwork.inventory.Host;
@@ -63,8 +63,10 @@ public final class WorkloadRules {
             .filter(host -> !limitation.isAcceptedBy(host))
             .map(Host::name)
             .toList();
-    if (!hosts.isEmpty()
-        && (states(inventory, Encryption.REQUIRED) || states(inventory, Encryption.BOTH))) {
+    // Without brokers on hosts, a block that only implies TLS can be meant for nothing but pods.
+    boolean isAsked =
+        SecuritySettings.stated(inventory).isPresent() || inventory.with("kafka").isEmpty();
+    if (!hosts.isEmpty() && isAsked && SecuritySettings.wanted(inventory) != EncryptionStage.OFF) {
       problems.error(
           component + " cannot apply this encryption: its pods have no TLS",
           "if it is meant for other hosts, add accept: [%s] to %s; otherwise set encryption: none"
@@ -73,13 +75,6 @@ public final class WorkloadRules {
           SecuritySettings.NAME,
           "encryption");
     }
-  }
-
-  /** Checks whether the file has this encryption, and not only means it by default. */
-  public static boolean states(Inventory inventory, Encryption encryption) {
-    return inventory.with(SecuritySettings.NAME).stream()
-        .map(host -> host.settings(SecuritySettings.NAME, SecuritySettings.class))
-        .anyMatch(settings -> settings.encryption() == encryption);
   }
 
   /** Requires a valid name for a namespace. */

@@ -161,6 +161,27 @@ class ExposureTest {
   }
 
   @Test
+  void aSecurityBlockThatOnlyPodsCouldFollowIsRefused() {
+    cluster.set("/components/security", "{users: {orders: {}}}");
+    assertThat(cluster.validate(KAFKA).messages())
+        .containsExactly("kubernetes-kafka cannot apply this encryption: its pods have no TLS");
+  }
+
+  @Test
+  void theDefaultEncryptionOfHostsStopsOnlyTheInstallOfTheirConsole() {
+    addBrokerOnAHost();
+    assertThat(cluster.validate(KAFKA, CONSOLE).messages()).isEmpty();
+    assertThat(refusals(CONSOLE)).isEmpty();
+
+    cluster.set("/components/kafka-console/brokers", "10.77.0.31:9092");
+    assertThat(cluster.validate(CONSOLE).messages()).as("repairs need a valid file").isEmpty();
+    assertThat(refusals(CONSOLE)).singleElement().asString().contains("connects without TLS");
+
+    cluster.set("/components/security", "{encryption: none}");
+    assertThat(refusals(CONSOLE)).isEmpty();
+  }
+
+  @Test
   void aConsoleIsRefusedForBrokersThatRequireTls() {
     addBrokerOnAHost();
     cluster.set("/components/security", "{encryption: required}");
