@@ -72,6 +72,7 @@ class FirstHourIT {
         commands
             .replace("groundwork demo", "groundwork demo --name " + name)
             .replace("groundwork lab ", "groundwork lab --name " + name + " ")
+            .replace("lab-authority", name + "-authority")
             .replace("/var/lib/groundwork-lab/lab", lab.directory().toString())
             .replace("--delete-data lab", "--delete-data " + name);
     List<String> exit = Page.matches("# exit code (\\d+)", commands);
