@@ -195,6 +195,7 @@ class FullDisksTest {
   @Test
   void aLowerDefaultFreesTheTopicsThatInheritIt() {
     cluster.set("/components/kafka/properties", "{log.retention.hours: 24}");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
 
     free();
 
@@ -212,6 +213,7 @@ class FullDisksTest {
   @ValueSource(strings = {"topic", "cluster", "compacted", "inventory"})
   void aLowerDefaultSparesATopicThatKeepsMore(String by) {
     cluster.set("/components/kafka/properties", "{log.retention.hours: 24}");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     switch (by) {
       case "topic" -> logs.own.put(TopicState.RETENTION, "-1");
       case "cluster" -> logs.fromCluster.add(TopicState.RETENTION);

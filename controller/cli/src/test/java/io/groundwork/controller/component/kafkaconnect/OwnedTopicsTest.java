@@ -191,6 +191,7 @@ class OwnedTopicsTest {
     cluster.kafka.topics.forEach((name, topic) ->
         topic.own.put("cleanup.policy", name.equals("history") ? "delete" : "compact"));
     cluster.hosts.set("/components/kafka/properties", "{log.retention.hours: 1}");
+    cluster.hosts.set("/components/kafka/accept", "[log.retention.hours/1]");
 
     assertThat(cluster.reviewBrokers())
         .singleElement()

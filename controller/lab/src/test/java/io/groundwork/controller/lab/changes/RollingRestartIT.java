@@ -44,6 +44,7 @@ class RollingRestartIT {
     List<UnitChange> before = UnitHistory.of(lab, BROKER, others);
     inventory.set("/components/kafka/heap", "400m");
     inventory.set("/hosts/node1/kafka/properties", "{log.retention.hours: '0'}");
+    inventory.set("/hosts/node1/kafka/accept", "[log.retention.hours/0]");
     try (KafkaLoad load = load("failing")) {
       CommandOutput stopped = Groundwork.install(inventory).expectExit(3);
       assertThat(stopped.hosts("partial")).containsExactly("node1");
@@ -54,7 +55,7 @@ class RollingRestartIT {
             .doesNotContain("-Xmx400m");
       }
 
-      inventory.remove("/hosts/node1/kafka/properties");
+      inventory.remove("/hosts/node1/kafka/properties").remove("/hosts/node1/kafka/accept");
       CommandOutput mended = Groundwork.install(inventory).expectExit(0);
       assertThat(mended.hosts("whole")).containsExactlyElementsOf(NODES);
       lab.endWithoutRefusal(load, "a broker that does not start");

@@ -50,6 +50,7 @@ class AllDisksFullIT {
     ScriptedOperator operator = installAndFill(inventory);
 
     inventory.set("/components/kafka/properties/log.retention.hours", "24");
+    inventory.set("/components/kafka/accept", "[log.retention.hours/24]");
     operator.once("install").expectExit(0);
     assertFreed();
 

@@ -61,6 +61,11 @@ class RetentionIT {
       clients.write("witness", 10, MONTH);
       stop(inventory);
       inventory.set(HOURS, "168").set(TOPICS + "/archive/retention", "forever");
+      assertThat(Groundwork.install(inventory).expectExit(3).out())
+          .contains("witness (10)", "accept: [log.retention.hours/168]");
+      clients.assertKept("witness", 10);
+
+      inventory.set("/components/kafka/accept", "[log.retention.hours/168]");
       Groundwork.install(inventory).expectExit(0);
       clients.awaitEmpty("witness");
       clients.assertKept("archive", 300);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaTopics;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -29,6 +30,7 @@ import io.groundwork.controller.report.Event.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,10 @@ class RetentionChangeTest {
     new Kafka4Install(cluster).complete("node1", "node2", "node3");
     cluster.set(PROPERTIES, to);
     kafka.topic("clicks").write(300, Duration.ofDays(30));
+  }
+
+  private void accept(String entry) {
+    cluster.set("/components/kafka/accept", "[" + entry + "]");
   }
 
   private List<String> review() {
@@ -102,18 +108,21 @@ class RetentionChangeTest {
           log.cleanup.policy: compact                    | num.partitions: 1       | log.cleanup.policy: compact   | log.cleanup.policy: delete
           log.retention.hours: 8760                      | log.retention.bytes: 999999999 | log.retention.hours: 8760 | log.retention.hours: 168
           """)
-  void aMissingLineIsRefusedWithTheCountsUntilItsValueIsWritten(
+  void aMissingLineIsRefusedWithTheCountsUntilItsValueIsWrittenAndAccepted(
       String from, String to, String restored, String written) {
     edit("{" + from + "}", "{" + to + "}");
+    accept("log.retention.bytes/999999999");
     assertThat(review())
         .singleElement()
         .asString()
         .startsWith("ERROR the brokers' new default would delete about 300 messages (300 kB)")
         .contains("missing in the inventory", "clicks (300)")
-        .contains("put " + restored + " back", "write " + written + " there");
+        .contains("put " + restored + " back", "write " + written + " under")
+        .endsWith("accept: [" + written.replace(": ", "/") + "]");
     assertThat(gate().check(kafka)).isInstanceOf(Verdict.Never.class);
 
     cluster.set(PROPERTIES, "{" + to + ", " + written + "}");
+    accept(written.replace(": ", "/") + ", log.retention.bytes/999999999");
     assertThat(review())
         .singleElement()
         .asString()
@@ -122,11 +131,43 @@ class RetentionChangeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"log.retention.hours: 24", "log.retention.hours: '+24'", "log.retention.ms: 5"})
-  void aWrittenValueIsAWarningInAnyUnit(String line) {
+  @CsvSource({
+    "log.retention.hours: 24, log.retention.hours/24",
+    "log.retention.hours: '+24', log.retention.hours/changed",
+    "log.retention.minutes: 1, log.retention.minutes/1",
+    "log.retention.ms: 5, log.retention.ms/5"
+  })
+  void aWrittenValueIsRefusedInAnyUnitUntilItIsAccepted(String line, String entry) {
     edit("{log.retention.ms: -1}", "{" + line + "}");
 
+    assertThat(review())
+        .singleElement()
+        .asString()
+        .startsWith("ERROR")
+        .contains("clicks (300)")
+        .endsWith("To give them up, add to kafka: accept: [" + entry + "]");
+    assertThat(gate().check(kafka)).isInstanceOf(Verdict.Never.class);
+
+    accept(entry);
+    assertThat(cluster.validate("kafka").messages()).noneMatch(each -> each.contains(entry));
     assertThat(review()).singleElement().asString().startsWith("WARNING").contains("clicks (300)");
+  }
+
+  @Test
+  void anEntryThatWasUsedDeletesNothingASecondTime() {
+    edit(YEAR, "{log.retention.hours: 1}");
+    accept("log.retention.hours/1");
+    KafkaAcceptances record = cluster.resource(KafkaAcceptances.class, "kafka", "node1");
+    cluster
+        .facts("node2")
+        .file(
+            KafkaAcceptances.path(Broker.UNIT),
+            KafkaAcceptances.text(Set.of(record.entries().getFirst().key())));
+
+    assertThat(review()).singleElement().asString().endsWith("[log.retention.hours/1/2]");
+
+    new Kafka4Install(cluster).start("kafka", "node1");
+    assertThat(review()).singleElement().asString().startsWith("WARNING");
   }
 
   @Test
@@ -180,6 +221,7 @@ class RetentionChangeTest {
       })
   void theGateWaitsForTheSettingsOfAListedTopic(String listed, String setting, String value) {
     edit(YEAR, "{log.retention.hours: 1}");
+    accept("log.retention.hours/1");
     cluster.set(TOPICS, "{clicks: {" + listed + "}}");
     assertThat(order("node3")).containsExactly("gate", "log.retention.hours=1");
     assertThat(gate().check(kafka).why()).contains("without their settings", "clicks");
@@ -215,6 +257,7 @@ class RetentionChangeTest {
   @Test
   void aStoppedClusterWithNothingToSpareStartsOnce() {
     edit(YEAR, "{log.retention.hours: 1}");
+    accept("log.retention.hours/1");
     cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
 
     assertThat(order("node1")).containsExactly("log.retention.hours=1");
@@ -224,6 +267,7 @@ class RetentionChangeTest {
   @Test
   void aStoppedBrokerStartsWithItsFormerPolicyAndTopicsChangeThroughTheOthers() {
     edit(YEAR, "{log.retention.hours: 1}");
+    accept("log.retention.hours/1");
     cluster.set(TOPICS, "{clicks: {retention: forever}}").facts("node1").withoutListeners();
 
     assertThat(order("node1"))
@@ -245,6 +289,7 @@ class RetentionChangeTest {
   @Timeout(60)
   void aBrokerThatStopsAfterThePlanGetsNoFileWhileTheGateIsClosed() {
     edit(YEAR, "{log.retention.hours: 1}");
+    accept("log.retention.hours/1");
     cluster.set(TOPICS, "{clicks: {retention: forever}}");
     RunScenario scenario = scenario();
     for (String host : cluster.hosts()) {

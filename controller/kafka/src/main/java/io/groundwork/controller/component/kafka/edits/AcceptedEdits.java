@@ -5,33 +5,26 @@ import io.groundwork.agent.resource.KafkaTopics.Route;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.topics.Acceptance;
 import io.groundwork.agent.topics.PropertyEffect;
+import io.groundwork.agent.topics.PropertyEffect.Kind;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
-import io.groundwork.controller.component.kafka.topics.UsedAcceptances;
+import io.groundwork.controller.component.kafka.topics.BrokerAcceptances;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of kafka.accept: NAME/VALUE, or NAME/changed for a property whose values have no
- * order. As for topics, an entry gives up data once. For another time, it needs a number.
- */
+/** Compares the entries of kafka.accept with the edits of properties, and records them as used. */
 public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
-  private static final String CHANGED = "changed";
-  private static final Pattern ENTRY = Pattern.compile("([^/\\s]+)/(\\w+)(?:/([1-9][0-9]{0,5}))?");
-
   /** Returns what is wrong with an entry, or null. */
   public static @Nullable Violation validate(KafkaSettings settings, String text) {
-    Acceptance entry = parse(text).orElse(null);
+    Acceptance entry = BrokerAcceptances.parse(text).orElse(null);
     if (entry == null || effect(settings, entry).isEmpty()) {
       return new Violation(
           "'" + text + "' cannot be accepted for the brokers",
@@ -44,20 +37,9 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
             "remove it; the plan says if the present value must be accepted");
   }
 
-  private static Optional<Acceptance> parse(String text) {
-    return Optional.of(ENTRY.matcher(text))
-        .filter(Matcher::matches)
-        .map(entry ->
-            new Acceptance(
-                Acceptance.BROKERS,
-                entry.group(1),
-                entry.group(2),
-                entry.group(3) == null ? 1 : Integer.parseInt(entry.group(3))));
-  }
-
   private static Optional<PropertyEffect> effect(KafkaSettings settings, Acceptance entry) {
     return PropertyEdit.effect(entry.setting(), settings.properties())
-        .filter(effect -> effect.trigger() != null);
+        .filter(effect -> effect.trigger() != null || effect.kind() == Kind.RETENTION);
   }
 
   private static boolean isCurrent(KafkaSettings settings, Acceptance entry) {
@@ -72,9 +54,9 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
   }
 
   private static String word(PropertyEffect effect, @Nullable String value) {
-    return value == null || PropertyEdit.isAnyChange(effect) || !value.strip().matches("\\w+")
-        ? CHANGED
-        : value.strip();
+    return value == null || PropertyEdit.isAnyChange(effect)
+        ? BrokerAcceptances.CHANGED
+        : BrokerAcceptances.word(value);
   }
 
   /** Returns the entries that name a present value. */
@@ -83,7 +65,7 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
         .map(Broker::settings)
         .flatMap(settings ->
             settings.accept().stream()
-                .flatMap(text -> parse(text).stream())
+                .flatMap(text -> BrokerAcceptances.parse(text).stream())
                 .filter(entry -> isCurrent(settings, entry)))
         .distinct()
         .toList();
@@ -91,21 +73,15 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
 
   /** Checks for an entry that is unused, or was used for a part of the brokers. */
   boolean accepts(PropertyEdit edit) {
-    return entries().stream()
-        .filter(entry -> entry.setting().equals(edit.name()))
-        .filter(entry -> entry.value().equals(word(edit.effect(), edit.wanted())))
-        .anyMatch(entry -> edit.isUnderWay() || !UsedAcceptances.of(planContext).contains(entry));
+    return new BrokerAcceptances(planContext, brokers)
+        .accepts(edit.name(), word(edit.effect(), edit.wanted()), edit.isUnderWay())
+        && entries().stream().anyMatch(entry -> entry.setting().equals(edit.name()));
   }
 
   /** Returns the first entry for an edit that is not used. */
   String nextEntry(PropertyEdit edit) {
-    String value = word(edit.effect(), edit.wanted());
-    UsedAcceptances used = UsedAcceptances.of(planContext);
-    int number = 1;
-    while (used.contains(new Acceptance(Acceptance.BROKERS, edit.name(), value, number))) {
-      number++;
-    }
-    return edit.name() + "/" + value + (number == 1 ? "" : "/" + number);
+    return new BrokerAcceptances(planContext, brokers)
+        .nextEntry(edit.name(), word(edit.effect(), edit.wanted()));
   }
 
   /** Returns the phase after the restarts that records the entries as used. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kafka.topics;
 import io.groundwork.agent.topics.RiskyValue;
 import io.groundwork.agent.topics.TopicReader.PolicyChange;
 import io.groundwork.controller.component.kafka.topics.RetentionLines.RetentionLine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -10,18 +11,22 @@ import java.util.stream.Collectors;
 /**
  * A broker's change to a default that keeps fewer messages.
  *
- * @param unaccepted the lower settings whose value the operator has not written; what they would
- *     delete is refused
+ * @param unaccepted the lower settings that the operator has not accepted; what they would delete is
+ *     refused
+ * @param unwritten those of them whose value is in force only because a line is missing
+ * @param entries what kafka.accept needs for them, after the missing lines are written
  */
 record LowerDefault(
     DefaultSource source,
     RetentionLines former,
     RetentionLines wanted,
-    List<RiskyValue> unaccepted) {
+    List<RiskyValue> unaccepted,
+    List<RiskyValue> unwritten,
+    List<String> entries) {
 
   /** What brings the lower default. */
   enum DefaultSource {
-    /** The inventory: a line of kafka.properties accepts the value. */
+    /** The inventory: a line of kafka.properties and an entry of kafka.accept accept the value. */
     EDIT,
     /** The former installation's files: reset --accept does. */
     HAND_BACK
@@ -30,8 +35,14 @@ record LowerDefault(
   /**
    * Describes an edit. A value counts as written if its line is new or has changed: a line that
    * comes into force only because one with a finer unit is missing does not.
+   *
+   * @param isUnderWay whether another broker was started with the wanted lines
    */
-  static LowerDefault ofEdit(RetentionLines started, RetentionLines wanted) {
+  static LowerDefault ofEdit(
+      RetentionLines started,
+      RetentionLines wanted,
+      BrokerAcceptances acceptances,
+      boolean isUnderWay) {
     List<RiskyValue> missing =
         wanted.lowerThan(started).stream()
             .filter(setting -> {
@@ -39,7 +50,20 @@ record LowerDefault(
               return !wanted.has(setting) || line.value().equals(started.values().get(line.name()));
             })
             .toList();
-    return new LowerDefault(DefaultSource.EDIT, started, wanted, missing);
+    List<RiskyValue> unaccepted = new ArrayList<>();
+    List<String> entries = new ArrayList<>();
+    for (RiskyValue setting : wanted.lowerThan(started)) {
+      RetentionLine line =
+          missing.contains(setting)
+              ? lineToWrite(started, wanted, setting)
+              : wanted.inForce(setting);
+      String word = BrokerAcceptances.word(line.value());
+      if (missing.contains(setting) || !acceptances.accepts(line.name(), word, isUnderWay)) {
+        unaccepted.add(setting);
+        entries.add(acceptances.nextEntry(line.name(), word));
+      }
+    }
+    return new LowerDefault(DefaultSource.EDIT, started, wanted, unaccepted, missing, entries);
   }
 
   /** Describes a hand-back. An accepted value may have another unit than the former file. */
@@ -52,7 +76,8 @@ record LowerDefault(
                     || restored.lowerThan(accepted).contains(setting)
                     || accepted.lowerThan(restored).contains(setting))
             .toList();
-    return new LowerDefault(DefaultSource.HAND_BACK, started, restored, unnamed);
+    return new LowerDefault(
+        DefaultSource.HAND_BACK, started, restored, unnamed, List.of(), List.of());
   }
 
   /** Checks whether anything is lower at all. */
@@ -89,9 +114,8 @@ record LowerDefault(
     String now = join(" and ", setting -> former.inForce(setting).toString());
     return "the brokers were started with "
         + now
-        + (source == DefaultSource.EDIT
-            ? ", which is missing in the inventory, and would get "
-            : ", and would go back to ")
+        + (unwritten.equals(unaccepted) ? ", which is missing in the inventory" : "")
+        + (source == DefaultSource.EDIT ? ", and would get " : ", and would go back to ")
         + join(" and ", setting -> wanted.inForce(setting).toString());
   }
 
@@ -105,9 +129,14 @@ record LowerDefault(
     }
     return "To keep the messages, put "
         + join(" and ", setting -> former.inForce(setting).inYaml())
-        + " back into kafka.properties. To give them up, write "
-        + join(" and ", setting -> acceptingLine(setting).inYaml())
-        + " there.";
+        + " back into kafka.properties; a topic's own retention and cleanup spare it, too. To give them up, "
+        + (unwritten.isEmpty()
+            ? ""
+            : unwritten.stream()
+                .map(setting -> lineToWrite(former, wanted, setting).inYaml())
+                .collect(Collectors.joining(" and ", "write ", " under kafka.properties, and ")))
+        + "add to kafka: accept: "
+        + entries;
   }
 
   /** Says how listed topics get their settings before the default reaches them. */
@@ -118,7 +147,8 @@ record LowerDefault(
   }
 
   /** If the inventory already has the coarser line, only the missing one can accept its value. */
-  private RetentionLine acceptingLine(RiskyValue setting) {
+  private static RetentionLine lineToWrite(
+      RetentionLines former, RetentionLines wanted, RiskyValue setting) {
     return setting == RiskyValue.RETENTION && wanted.has(setting)
         ? wanted.timeAs(former.inForce(setting))
         : wanted.inForce(setting);

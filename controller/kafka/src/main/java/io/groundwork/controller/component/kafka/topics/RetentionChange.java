@@ -58,10 +58,14 @@ public final class RetentionChange {
    * compared with the broker that keeps least.
    */
   public static RetentionChange of(PlanContext planContext, Brokers brokers) {
-    Optional<RetentionLines> others =
+    BrokerAcceptances acceptances = new BrokerAcceptances(planContext, brokers);
+    List<RetentionLines> running =
         brokers.reachable().stream()
             .filter(RetentionChange::hasRun)
             .map(RetentionChange::started)
+            .toList();
+    Optional<RetentionLines> others =
+        running.stream()
             .min(
                 Comparator.comparing(
                     RetentionLines::policy,
@@ -70,8 +74,11 @@ public final class RetentionChange {
     Map<String, LowerDefault> byHost = new LinkedHashMap<>();
     for (Broker broker : brokers.reachable()) {
       RetentionLines wanted = RetentionLines.of(broker.settings().properties());
+      // A reinstalled broker may have had the value before.
+      boolean isUnderWay = !hasRun(broker) || running.contains(wanted);
       (hasRun(broker) ? Optional.of(started(broker)) : others)
-          .ifPresent(former -> byHost.put(broker.name(), LowerDefault.ofEdit(former, wanted)));
+          .map(former -> LowerDefault.ofEdit(former, wanted, acceptances, isUnderWay))
+          .ifPresent(lower -> byHost.put(broker.name(), lower));
     }
     return new RetentionChange(planContext, brokers, byHost);
   }
@@ -131,7 +138,7 @@ public final class RetentionChange {
   }
 
   /**
-   * Returns the lower default that the operator has written for a broker; empty if there is none.
+   * Returns the lower default that the operator has accepted for a broker; empty if there is none.
    */
   Optional<RetentionPolicy> accepted(String host) {
     return Optional.ofNullable(byHost.get(host))

@@ -313,6 +313,7 @@ class TopicChecksTest {
     assertThat(findings.losses()).isEmpty();
 
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     plan("{clicks: {replicas: 2, min_in_sync: 1, retention: 1d, accept: [retention/1d]}}");
     assertThat(findings.losses())
         .containsExactly(
@@ -324,6 +325,7 @@ class TopicChecksTest {
   @Test
   void theQuestionStatesWhatAStoppedClusterMayLose() {
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     cluster.hosts().forEach(host -> cluster.facts(host).withoutListeners());
     plan("{clicks: {replicas: 1, min_in_sync: 1}, orders: {replicas: 3}}");
 
@@ -380,13 +382,14 @@ class TopicChecksTest {
   }
 
   @Test
-  void aLowerDefaultIsAWarningWithTheFiguresOfTheTopicsThatInheritIt() {
+  void anAcceptedLowerDefaultIsAWarningWithTheFiguresOfTheTopicsThatInheritIt() {
     for (String name : List.of("own", "pinned", "stored")) {
       kafka.topic(name).write(5, Duration.ofDays(2));
     }
     kafka.topic("own").own.put("retention.ms", "-1");
     kafka.topic("stored").fromCluster.add("retention.ms");
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
 
     assertThat(plan("{pinned: {retention: 7d}}"))
         .map(TopicChecksTest::text)
@@ -403,6 +406,7 @@ class TopicChecksTest {
     kafka.topic("shorter");
     kafka.topic("larger");
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     String topics =
         "{clicks: {retention: 7d}, set: {retention: forever}, shorter: {retention: 1h}, larger: {partitions: 1}, new: {retention: 7d}}";
 
@@ -416,6 +420,7 @@ class TopicChecksTest {
   @Test
   void aLowerDefaultIsRefusedWhileTheRetentionOfAListedTopicCannotBeRead() {
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     kafka.failing = TopicQuery.Describe.class;
     assertThat(FindingText.errors(plan("{clicks: {retention: 7d}}", KafkaTopics.Part.ALL)))
         .map(Finding::why)

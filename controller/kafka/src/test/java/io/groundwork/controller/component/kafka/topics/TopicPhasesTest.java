@@ -29,6 +29,7 @@ class TopicPhasesTest {
     assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_RESTARTS);
 
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     assertThat(earlyTopics().part()).isEqualTo(KafkaTopics.Part.BEFORE_LOWER_DEFAULT);
 
     cluster.set(TOPICS, "{clicks: {retention: 1h}, orders: {partitions: 3}}");
@@ -48,6 +49,7 @@ class TopicPhasesTest {
   @Test
   void settingsThatThePlanCouldNotReadDoNotCountAsChangedFirst() {
     cluster.set("/components/kafka/properties/log.retention.hours", "24");
+    cluster.set("/components/kafka/accept", "[log.retention.hours/24]");
     cluster.set(TOPICS, "{clicks: {retention: 7d}}");
     FakeTopicCluster kafka = new FakeTopicCluster();
     kafka.failing = TopicQuery.Describe.class;
