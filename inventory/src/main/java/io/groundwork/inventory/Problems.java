@@ -11,6 +11,11 @@ public interface Problems {
   /** Adds an error at the place with these keys, for example {@code hosts, node1, kafka, id}. */
   void error(String message, @Nullable String hint, String... place);
 
+  /** Adds an error that must not hold up a repair, for which it is only a warning. */
+  default void errorForInstall(String message, @Nullable String hint, String... place) {
+    error(message, hint, place);
+  }
+
   /** Adds a warning at the place with these keys. */
   void warning(String message, @Nullable String hint, String... place);
 

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the table of ports in docs/guides/baseline.md with the ports that components require.
+ * Compares the table of ports in docs/reference/nodes.md with the ports that components require.
  */
 class DocumentedPortsTest {
   private static final Map<String, RequiredPort> REQUIRED = new TreeMap<>();
 
-  private final Page table = Page.read("docs/guides/baseline.md").section("Ports");
+  private final Page table = Page.read("docs/reference/nodes.md").section("Ports");
 
   @BeforeAll
   static void findPorts(@TempDir Path authority) {
@@ -45,14 +45,14 @@ class DocumentedPortsTest {
             REQUIRED.values().stream()
                 .filter(port -> !documented.contains(port.ports()))
                 .map(port -> "| `" + port.ports() + "` | " + port.what() + " | open for whom |"))
-        .as("rows to add below 'Ports' in docs/guides/baseline.md")
+        .as("rows to add below 'Ports' in docs/reference/nodes.md")
         .isEmpty();
   }
 
   @Test
   void everyRowNamesAPortThatAComponentRequires() {
     assertThat(table.firstColumn().stream().filter(port -> !REQUIRED.containsKey(port)))
-        .as("ports to remove from docs/guides/baseline.md, because no component requires them")
+        .as("ports to remove from docs/reference/nodes.md, because no component requires them")
         .isEmpty();
   }
 
@@ -61,7 +61,7 @@ class DocumentedPortsTest {
     for (List<String> row : table.rows()) {
       for (String port : Page.code(row.get(0))) {
         assertThat(Page.code(row.get(2)).contains("clients"))
-            .as("whether the row of %s in docs/guides/baseline.md names `clients`", port)
+            .as("whether the row of %s in docs/reference/nodes.md names `clients`", port)
             .isEqualTo(REQUIRED.containsKey(port) && REQUIRED.get(port).clients());
       }
     }

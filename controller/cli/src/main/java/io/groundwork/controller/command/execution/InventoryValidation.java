@@ -71,8 +71,7 @@ final class InventoryValidation {
     if (draft != null) {
       report.mask(InventorySecrets.mask(draft));
       for (Component component : componentRegistry.components().values()) {
-        component.validate(
-            draft, ignored.isEmpty() ? result.checks() : new Without(ignored, result.checks()));
+        component.validate(draft, new OfCommand(ignored, purpose, result.checks()));
       }
       AcceptedLimitations.validate(draft, componentRegistry.components().values(), result.checks());
     }
@@ -107,7 +106,23 @@ final class InventoryValidation {
     return purpose == Purpose.KEEP_CLUSTER ? open : refused;
   }
 
-  private record Without(List<String> keys, Problems problems) implements Problems {
+  /** The problems as they count for one command. */
+  private record OfCommand(List<String> keys, Purpose purpose, Problems problems)
+      implements Problems {
+    @Override
+    public void errorForInstall(String message, @Nullable String hint, String... place) {
+      if (purpose == Purpose.FOLLOW_INVENTORY) {
+        error(message, hint, place);
+      } else {
+        warning(message, hint, place);
+      }
+    }
+
+    @Override
+    public boolean isWritten(String... place) {
+      return problems.isWritten(place);
+    }
+
     @Override
     public void error(String message, @Nullable String hint, String... place) {
       if (counts(place)) {
@@ -128,7 +143,7 @@ final class InventoryValidation {
     }
 
     private boolean counts(String... place) {
-      return !List.of(place)
+      return keys.isEmpty() || !List.of(place)
           .subList(Math.max(0, place.length - keys.size()), place.length)
           .equals(keys);
     }

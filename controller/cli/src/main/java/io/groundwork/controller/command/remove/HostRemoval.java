@@ -145,6 +145,11 @@ record HostRemoval(
     Problems problems =
         new Problems() {
           @Override
+          public void errorForInstall(String message, @Nullable String hint, String... place) {
+            // A removal installs no more of the inventory than the cluster has.
+          }
+
+          @Override
           public void error(String message, @Nullable String hint, String... place) {
             wrong.add(message + (hint == null ? "" : " (" + hint + ")"));
           }

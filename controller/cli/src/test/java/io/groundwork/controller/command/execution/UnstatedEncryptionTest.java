@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,16 @@ class UnstatedEncryptionTest {
 
     yaml.set("/components/security", "{encryption: none}");
     assertThat(load(yaml, Purpose.FOLLOW_INVENTORY)).as("%s", printed).isNotNull();
+  }
+
+  @Test
+  void anEncryptionThatPodsCannotApplyHoldsUpNoRepair() {
+    HostsYaml yaml =
+        HostsYaml.read(Path.of("../inventory/examples/kafka-on-kubernetes.yaml"))
+            .set("/components/security", "{encryption: required}");
+
+    assertThat(load(yaml, Purpose.FOLLOW_INVENTORY)).isNull();
+    assertThat(load(yaml, Purpose.KEEP_CLUSTER)).as("%s", printed).isNotNull();
   }
 
   private Inventory load(HostsYaml yaml, Purpose purpose) {

@@ -75,15 +75,7 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
     settings.check(host -> WorkloadRules.nodePorts(settings(host).nodePort(), 1), "node_port");
     settings.check(host -> user(settings(host).user()), "user");
     settings.check(host -> brokers(inventory), "brokers");
-    settings.check(host -> encryption(inventory), "brokers");
     settings.check(host -> password(settings(host).password()), "password");
-  }
-
-  /** The default is left to the review, because a repair must work without that line. */
-  private static @Nullable Violation encryption(Inventory inventory) {
-    return SecuritySettings.stated(inventory).isPresent() && isLockedOut(inventory)
-        ? new Violation(LOCKED_OUT, "remove the role " + NAME + ", or " + ALLOW_PLAINTEXT)
-        : null;
   }
 
   /** The console's health does not depend on Kafka, so no gate would notice this. */
@@ -107,7 +99,7 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
                     null,
                     WorkloadChecklist.CONSOLE_LOCKED_OUT,
                     LOCKED_OUT,
-                    "without security.encryption, the inventory means required",
+                    "security.encryption is required, which is also its default",
                     "Remove the role " + NAME + ", or " + ALLOW_PLAINTEXT + "."));
           }
         }));

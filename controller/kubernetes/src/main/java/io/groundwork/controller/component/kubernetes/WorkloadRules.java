@@ -67,7 +67,7 @@ public final class WorkloadRules {
     boolean isAsked =
         SecuritySettings.stated(inventory).isPresent() || inventory.with("kafka").isEmpty();
     if (!hosts.isEmpty() && isAsked && SecuritySettings.wanted(inventory) != EncryptionStage.OFF) {
-      problems.error(
+      problems.errorForInstall(
           component + " cannot apply this encryption: its pods have no TLS",
           "if it is meant for other hosts, add accept: [%s] to %s; otherwise set encryption: none"
               .formatted(limitation.id(), String.join(", ", hosts)),

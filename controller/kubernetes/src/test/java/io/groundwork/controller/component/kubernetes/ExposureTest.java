@@ -185,11 +185,14 @@ class ExposureTest {
   void aConsoleIsRefusedForBrokersThatRequireTls() {
     addBrokerOnAHost();
     cluster.set("/components/security", "{encryption: required}");
-    assertThat(cluster.validate(CONSOLE).messages()).as("it shows the pods").isEmpty();
+    assertThat(refusals(CONSOLE)).as("it shows the pods").isEmpty();
 
     cluster.set("/components/kafka-console/brokers", "10.77.0.31:9092");
-    assertThat(cluster.validate(CONSOLE).messages())
-        .containsExactly("the console connects without TLS, which these brokers refuse");
+    assertThat(cluster.validate(CONSOLE).messages()).as("a repair needs a valid file").isEmpty();
+    assertThat(refusals(CONSOLE))
+        .singleElement()
+        .asString()
+        .contains("the console connects without TLS, which these brokers refuse");
 
     cluster.set("/components/security/encryption", "both");
     assertThat(cluster.validate(CONSOLE).messages()).isEmpty();
