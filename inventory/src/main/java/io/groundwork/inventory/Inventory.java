@@ -64,7 +64,16 @@ public record Inventory(
     Map<String, Host> left = new LinkedHashMap<>(hosts);
     left.values().removeIf(wanted.negate());
     return new Inventory(
-        file, cluster, left, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
+        file,
+        cluster,
+        left,
+        secrets,
+        programs,
+        content,
+        reinstated,
+        keepsStages,
+        keepsAccess,
+        bundle);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
@@ -72,7 +81,16 @@ public record Inventory(
     Map<String, Host> all = new LinkedHashMap<>(hosts);
     all.put(host.name(), host);
     return new Inventory(
-        file, cluster, all, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
+        file,
+        cluster,
+        all,
+        secrets,
+        programs,
+        content,
+        reinstated,
+        keepsStages,
+        keepsAccess,
+        bundle);
   }
 
   /** Returns the inventory with each host changed; this one if none differs. */
@@ -82,7 +100,16 @@ public record Inventory(
     return all.equals(hosts)
         ? this
         : new Inventory(
-            file, cluster, all, secrets, programs, content, reinstated, keepsStages, keepsAccess, bundle);
+            file,
+            cluster,
+            all,
+            secrets,
+            programs,
+            content,
+            reinstated,
+            keepsStages,
+            keepsAccess,
+            bundle);
   }
 
   /** Returns the inventory in which these users get their retired password back. */
@@ -102,13 +129,31 @@ public record Inventory(
     return keepsAccess
         ? this
         : new Inventory(
-            file, cluster, hosts, secrets, programs, content, reinstated, keepsStages, true, bundle);
+            file,
+            cluster,
+            hosts,
+            secrets,
+            programs,
+            content,
+            reinstated,
+            keepsStages,
+            true,
+            bundle);
   }
 
   public Inventory withBundle(@Nullable Path folder) {
     Path dir = folder == null ? null : folder.toAbsolutePath();
     return new Inventory(
-        file, cluster, hosts, secrets, programs, content, reinstated, keepsStages, keepsAccess, dir);
+        file,
+        cluster,
+        hosts,
+        secrets,
+        programs,
+        content,
+        reinstated,
+        keepsStages,
+        keepsAccess,
+        dir);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

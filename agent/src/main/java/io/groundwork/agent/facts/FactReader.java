@@ -233,7 +233,8 @@ record FactReader(Path root, NodeView view, CommandRunner commands) {
     CommandResult result;
     try {
       result =
-          commands.run(KUBECTL_LIMIT, Kubectl.command("get", "services", "--all-namespaces", output));
+          commands.run(
+              KUBECTL_LIMIT, Kubectl.command("get", "services", "--all-namespaces", output));
     } catch (IOException e) {
       // The controller asks again before it changes a service, and then reports the cause.
       return ABSENT;

@@ -65,7 +65,11 @@ public record KubernetesPassword(String namespace, String name, String readers)
         node.run(
             LIMIT,
             Kubectl.command(
-                "delete", "pods", "--namespace=" + namespace, "--selector=" + readers, "--wait=false"));
+                "delete",
+                "pods",
+                "--namespace=" + namespace,
+                "--selector=" + readers,
+                "--wait=false"));
     if (!deleted.ok()) {
       throw new IOException("kubectl delete failed: " + Kubectl.problem(deleted.output()));
     }

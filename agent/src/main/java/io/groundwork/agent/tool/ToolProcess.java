@@ -189,8 +189,10 @@ final class ToolProcess {
 
   /** Collects the output, and marks its end once the guard has cleaned up. */
   private void follow() {
-    Thread out = DaemonThreads.start("stdout", () -> copy(process.getInputStream(), Channel.STDOUT));
-    Thread err = DaemonThreads.start("stderr", () -> copy(process.getErrorStream(), Channel.STDERR));
+    Thread out =
+        DaemonThreads.start("stdout", () -> copy(process.getInputStream(), Channel.STDOUT));
+    Thread err =
+        DaemonThreads.start("stderr", () -> copy(process.getErrorStream(), Channel.STDERR));
     try {
       process.waitFor();
       guard.getOutputStream().close();

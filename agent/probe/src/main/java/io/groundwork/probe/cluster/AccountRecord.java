@@ -133,7 +133,9 @@ final class AccountRecord {
         .toList();
   }
 
-  /** Returns the ACLs that the entries of the kinds {@code granted} and {@code denied} stand for. */
+  /**
+   * Returns the ACLs that the entries of the kinds {@code granted} and {@code denied} stand for.
+   */
   List<AclBinding> grantedAcls() {
     return Stream.of(AclPermissionType.ALLOW, AclPermissionType.DENY).flatMap(this::acls).toList();
   }

@@ -255,7 +255,13 @@ public final class CommandLineFactory {
             Map.entry(
                 "kafka",
                 Set.of(
-                    "--inventory", "--limit", "--no-color", "-v", "--ask-sudo-password", "--debug", "--help")),
+                    "--inventory",
+                    "--limit",
+                    "--no-color",
+                    "-v",
+                    "--ask-sudo-password",
+                    "--debug",
+                    "--help")),
             Map.entry("explain", Set.of("--output", "--no-color", "--help")),
             Map.entry("schema", Set.of("--help")),
             Map.entry("completion", Set.of("--help")),

@@ -33,7 +33,6 @@ public record RequiredPort(
     MONITORS
   }
 
-
   public RequiredPort {
     hosts = hosts instanceof HostNames ? hosts : new HostNames(List.copyOf(hosts), List.of());
     networks = List.copyOf(networks);

@@ -211,7 +211,8 @@ class EventJsonTest {
         new RunEvent.CommandGiven(List.of(t.apply("uname"))),
         new ResultEvent.Executed(List.of(host), new ExecResult(1, t.apply("Linux"), 5)),
         new RunEvent.ToolEnded(host, 2),
-        new ResultEvent.CommandSuggested(component, t.apply("Read it"), t.apply("groundwork kafka")),
+        new ResultEvent.CommandSuggested(
+            component, t.apply("Read it"), t.apply("groundwork kafka")),
         new ResultEvent.Measured(List.of()),
         new ResultEvent.StatusOverview(List.of(), List.of(), List.of()),
         new ResultEvent.SettingExplained(

@@ -33,7 +33,8 @@ public record Stranger(Lab lab) {
 
   /** Returns the ports that other machines can reach, except that of SSH. */
   public List<Integer> ports(String node) {
-    return lab.asRoot(node, "ss -Hltn | awk '$4 !~ /127[.]0[.]|\\[::1]/ {sub(/.*:/, \"\", $4); print $4}'")
+    return lab.asRoot(
+            node, "ss -Hltn | awk '$4 !~ /127[.]0[.]|\\[::1]/ {sub(/.*:/, \"\", $4); print $4}'")
         .lines()
         .map(Integer::valueOf)
         .filter(port -> port != 22)

@@ -143,9 +143,10 @@ final class InventoryValidation {
     }
 
     private boolean counts(String... place) {
-      return keys.isEmpty() || !List.of(place)
-          .subList(Math.max(0, place.length - keys.size()), place.length)
-          .equals(keys);
+      return keys.isEmpty()
+          || !List.of(place)
+              .subList(Math.max(0, place.length - keys.size()), place.length)
+              .equals(keys);
     }
   }
 }

@@ -106,7 +106,9 @@ public final class ClientCommand implements Callable<Integer> {
           "client needs either USER or --console",
           "Name a user of components.security.users, or give only --console.");
     }
-    return console ? execution.run(new ConsoleLoginFile(generated)) : execution.runOffline(this::write);
+    return console
+        ? execution.run(new ConsoleLoginFile(generated))
+        : execution.runOffline(this::write);
   }
 
   private void write(Inventory inventory, Report report) {

@@ -51,7 +51,8 @@ public record ToolOperation(KafkaTool tool, List<String> arguments, @Nullable St
     var _ =
         session
             .ask(broker.start(tool, arguments, user))
-            .orThrow(why -> context.refuse(host, tool.word() + " did not start", why, IF_NOT_STARTED));
+            .orThrow(
+                why -> context.refuse(host, tool.word() + " did not start", why, IF_NOT_STARTED));
 
     int exit = relay(context, session);
     if (exit != 0 && !context.cancellation().isInterrupted()) {
@@ -96,7 +97,8 @@ public record ToolOperation(KafkaTool tool, List<String> arguments, @Nullable St
   private int relay(RunContext context, Session session) {
     ToolStreams streams = new ToolStreams(session);
     context.cancellation().onCancel(streams::interrupt);
-    streams.sendInput(tool.readsInput(arguments) ? Terminal.stdin() : InputStream.nullInputStream());
+    streams.sendInput(
+        tool.readsInput(arguments) ? Terminal.stdin() : InputStream.nullInputStream());
     try {
       return streams
           .copyOutput(Terminal.stdout(), Terminal.stderr(), Terminal.isScreen())

@@ -74,8 +74,7 @@ final class NewSystemChecks {
               "the inventory leaves the firewall alone, and the host needs " + list(ports),
               "a stock EL runs firewalld, which closes them: the host could not rejoin",
               "Set baseline: {firewall: open, clients: [NETWORK]}, and run install first. Or let your program open the ports.");
-    } else if (baseline.firewall() == BaselineSettings.Firewall.OPEN
-        && !forClients.isEmpty()) {
+    } else if (baseline.firewall() == BaselineSettings.Firewall.OPEN && !forClients.isEmpty()) {
       check(MaintenanceChecklist.NEW_FIREWALL)
           .warning(
               "baseline.clients is empty",

@@ -100,7 +100,8 @@ class ReleasedInventoriesTest {
       // This default is now applied on the host, and only to a directory that is created.
       into.add(path + "=0755");
     } else if (path.endsWith("/nodePort")) {
-      // These defaults are gone. A cluster that has the port keeps it, and install asks for the line.
+      // These defaults are gone. A cluster that has the port keeps it, and install asks for the
+      // line.
       into.add(path + (path.contains("/kafka-console/") ? "=30080" : "=30092"));
     }
   }

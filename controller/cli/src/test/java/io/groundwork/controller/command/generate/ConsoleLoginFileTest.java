@@ -43,7 +43,8 @@ class ConsoleLoginFileTest {
 
   @Test
   void beforeTheFirstInstallThereIsNoLogin() {
-    assertThat(run("").events.toString()).contains("the cluster has none yet", "groundwork install");
+    assertThat(run("").events.toString())
+        .contains("the cluster has none yet", "groundwork install");
     assertThat(directory).isEmptyDirectory();
   }
 

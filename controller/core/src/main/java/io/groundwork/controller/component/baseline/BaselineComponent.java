@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * settings, limits, disks for data. Runs before all components that depend on them.
  */
 @AutoService(Component.class)
-public final class BaselineComponent implements UsesLocalFiles, AccessControl, KeepsRunningSettings {
+public final class BaselineComponent
+    implements UsesLocalFiles, AccessControl, KeepsRunningSettings {
 
   @Override
   public ComponentSchema schema() {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds what a plan may open only with {@code install --go-back}: a lower encryption, and the rights
- * and networks that an older inventory gives back.
+ * Finds what a plan may open only with {@code install --go-back}: a lower encryption, and the
+ * rights and networks that an older inventory gives back.
  */
 record Openings(RunContext context, ClusterPlan plan, OlderInventory older) {
   private static final String OPTION = "'groundwork install --go-back'";

@@ -48,9 +48,7 @@ public record ComparePage(RunComparison comparison, List<Row> heads) {
   }
 
   private static String exit(RunLog log) {
-    return log.ended()
-        ? log.exit() + ": " + log.exitWord()
-        : "none: the run did not finish";
+    return log.ended() ? log.exit() + ": " + log.exitWord() : "none: the run did not finish";
   }
 
   public RunLog first() {

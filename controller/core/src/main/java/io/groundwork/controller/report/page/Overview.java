@@ -64,9 +64,7 @@ public record Overview(
     fact(
         facts,
         "Exit code",
-        log.ended()
-            ? log.exit() + ": " + log.exitMeaning()
-            : "none: the run did not finish");
+        log.ended() ? log.exit() + ": " + log.exitMeaning() : "none: the run did not finish");
     fact(facts, "Run", log.id());
     fact(facts, "Groundwork", start.text("version"));
     return facts;

@@ -58,9 +58,7 @@ final class RunResult {
     if (log.of("resource").stream().anyMatch(e -> e.text("outcome").equals("would-change"))) {
       what.add("hosts have drifted from the inventory");
     }
-    return what.isEmpty()
-        ? capital(log.exitMeaning())
-        : "Failed: " + String.join(", ", what);
+    return what.isEmpty() ? capital(log.exitMeaning()) : "Failed: " + String.join(", ", what);
   }
 
   /** Returns why the run failed; "" if it succeeded. */

@@ -29,7 +29,9 @@ import java.util.stream.Stream;
 final class KafkaOpenings {
   private KafkaOpenings() {}
 
-  /** One member with more than the inventory's encryption is enough, as in an interrupted change. */
+  /**
+   * One member with more than the inventory's encryption is enough, as in an interrupted change.
+   */
   static Optional<Issue> encryption(PlanContext planContext) {
     KafkaListeners kafka = KafkaListeners.of(planContext);
     ZooKeeperListeners zookeeper = ZooKeeperListeners.of(planContext);
@@ -38,7 +40,8 @@ final class KafkaOpenings {
       return Optional.empty();
     }
     boolean hasBrokers = !planContext.inventory().with(Broker.NAME).isEmpty();
-    String present = (hasBrokers ? kafka.present() : zookeeper.present()).isPlain() ? "both" : "required";
+    String present =
+        (hasBrokers ? kafka.present() : zookeeper.present()).isPlain() ? "both" : "required";
     boolean keepsTls = kafka.wanted().isEncrypted();
     return Optional.of(
         new Issue(
@@ -87,7 +90,8 @@ final class KafkaOpenings {
       if (each.resource() instanceof KafkaAccounts accounts) {
         all.addAll(
             drift.stream().anyMatch(Difference::couldNotBeRead)
-                ? List.of("perhaps users and ACLs, which cannot be compared until the brokers answer (groundwork start)")
+                ? List.of(
+                    "perhaps users and ACLs, which cannot be compared until the brokers answer (groundwork start)")
                 : accounts(accounts, drift));
       } else if (each.resource() instanceof KafkaLiftedBlocks) {
         drift.forEach(block -> all.add("the deny-write ACL " + block.what() + " ends"));

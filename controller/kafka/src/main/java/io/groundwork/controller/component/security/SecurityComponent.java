@@ -274,7 +274,8 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     List<Path> files = new ArrayList<>();
     for (Host host : inventory.with(NAME)) {
       SecuritySettings settings = host.settings(NAME, SecuritySettings.class);
-      if (SecuritySettings.wanted(inventory).isEncrypted() || AuthorityFolder.of(inventory).exists()) {
+      if (SecuritySettings.wanted(inventory).isEncrypted()
+          || AuthorityFolder.of(inventory).exists()) {
         files.add(AuthorityFolder.of(inventory).path());
       }
       Stream.of(

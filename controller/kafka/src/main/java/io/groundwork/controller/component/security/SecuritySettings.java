@@ -24,8 +24,7 @@ public record SecuritySettings(
                     + " Default: required; a cluster that runs with less must state it.")
         @OnChange(
             value = DEPENDS,
-            note =
-                "Several restarts. Refused while clients use a port that would close.",
+            note = "Several restarts. Refused while clients use a port that would close.",
             see = "docs/guides/security.md#switch-tls-on-in-a-serving-cluster")
         @Nullable Encryption encryption,
     @Setting(

@@ -278,7 +278,9 @@ class EncryptedEnsembleTest {
   void aRepairNeitherClosesNorOpensThePlaintextPort() {
     encryption("both");
     Supplier<EncryptionStage> repaired =
-        () -> ZooKeeperListeners.of(cluster.planContext(cluster.inventory().keepingAccess())).wanted();
+        () ->
+            ZooKeeperListeners.of(cluster.planContext(cluster.inventory().keepingAccess()))
+                .wanted();
     running("CERTIFICATE://10.77.0.11:9095", OWN_KEY, "sslQuorum=true", "clientPort=2181");
     assertThat(repaired.get()).isEqualTo(EncryptionStage.PREFERRED);
 

@@ -20,7 +20,9 @@ public record KafkaConsoleSettings(
             note =
                 "The console is installed there. Delete the former one first: it stays, and holds node_port.")
         String namespace,
-    @Setting(doc = "Port for browsers, on every node, without TLS. Without it, use kubectl port-forward.")
+    @Setting(
+            doc =
+                "Port for browsers, on every node, without TLS. Without it, use kubectl port-forward.")
         @OnChange(
             value = NO_RESTART,
             note = "Removed: refused while its service has the port.",

@@ -51,7 +51,9 @@ public record NodePortServices(
         : firstPorts(listed().orElse(List.of())).values().stream().findFirst().orElse(null);
   }
 
-  /** Refuses ports that are not stated, and lists of clients that do not protect the stated ones. */
+  /**
+   * Refuses ports that are not stated, and lists of clients that do not protect the stated ones.
+   */
   public LiveCheck<?> exposure() {
     return LiveCheck.PROTECTION.check((on, findings) -> {
       if (stated == null) {
@@ -75,7 +77,9 @@ public record NodePortServices(
     }
   }
 
-  /** Returns the phase that asks before the objects change, if the plan was made without knowing. */
+  /**
+   * Returns the phase that asks before the objects change, if the plan was made without knowing.
+   */
   public List<Phase> review(Host controlPlane) {
     return stated == null
             && listed().isEmpty()
@@ -96,7 +100,8 @@ public record NodePortServices(
     String host = WorkloadPhases.controlPlane(planContext).orElseThrow().name();
     List<String> columns = List.of(".metadata.name", ".spec.ports[0].nodePort");
     var query =
-        new KubernetesQuery.Objects("services", namespace, "", columns, WorkloadReady.KUBECTL_MILLIS);
+        new KubernetesQuery.Objects(
+            "services", namespace, "", columns, WorkloadReady.KUBECTL_MILLIS);
     return unstated(
         nodeQueries
             .ask(host, query)

@@ -100,7 +100,8 @@ public final class KubernetesKafka {
         new ArrayList<>(
             List.of(
                 Variable.ofField("POD", "metadata.name"),
-                Variable.ofField("NODE_ADDRESS", nodePort == null ? "status.podIP" : "status.hostIP"),
+                Variable.ofField(
+                    "NODE_ADDRESS", nodePort == null ? "status.podIP" : "status.hostIP"),
                 Variable.of("HEAP", settings.heap()),
                 Variable.of("DOMAIN", domain(settings)),
                 Variable.of("PORT", settings.port())));

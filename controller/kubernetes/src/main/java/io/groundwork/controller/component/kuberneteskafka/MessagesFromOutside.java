@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Passes when a client outside of the pods can send a message through the node port of each broker,
  * and read it through that of another one. Without node ports, it uses the pods' addresses.
  */
-record MessagesFromOutside(String controlPlane, StatefulService service, @Nullable Integer firstNodePort)
+record MessagesFromOutside(
+    String controlPlane, StatefulService service, @Nullable Integer firstNodePort)
     implements BrokerGate, TrialGate {
   private static final int ROUND_TRIP_MILLIS = 45_000;
   private static final int MOST_COPIES = 3;

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Passes when the broker on a node may be evicted: all replicas of the other brokers are in sync.
  * The disruption budget cannot ensure that, because a pod is ready as soon as it listens.
  */
-record OtherPodsInSync(Host controlPlaneHost, StatefulService service, @Nullable Integer firstNodePort, Host node)
+record OtherPodsInSync(
+    Host controlPlaneHost, StatefulService service, @Nullable Integer firstNodePort, Host node)
     implements BrokerGate {
   private static final int QUERY_MILLIS = 30_000;
   private static final Pattern POD = Pattern.compile("(?m)^\\S+-([0-9]{1,6})\t(\\S+)\t?(\\S*)$");

@@ -37,9 +37,7 @@ class ExposureTest {
   private List<String> refusals(String component) {
     LiveChecks checks = PlanContextBuilder.component(component).liveChecks(cluster.planContext());
     var on = new LiveCheck.OnPlannedHost(cluster.host("node3"), Map.of(), new FakeApiServer());
-    return Findings.of(found -> checks.run(LiveCheck.PROTECTION, on, found))
-        .all()
-        .stream()
+    return Findings.of(found -> checks.run(LiveCheck.PROTECTION, on, found)).all().stream()
         .filter(finding -> finding.level() == Level.ERROR)
         .map(finding -> finding.issue().text())
         .toList();
@@ -126,7 +124,9 @@ class ExposureTest {
     assertThat(refusals(component)).isEmpty();
 
     cluster.set("/components/" + component + "/node_port", "31000");
-    assertThat(refusals(component)).hasSize(3).anyMatch(text -> text.contains("node2.accept: [firewall]"));
+    assertThat(refusals(component))
+        .hasSize(3)
+        .anyMatch(text -> text.contains("node2.accept: [firewall]"));
 
     cluster.hosts().forEach(host -> cluster.set("/hosts/" + host + "/accept", "[firewall]"));
     assertThat(refusals(component)).isEmpty();

@@ -79,7 +79,8 @@ class FirewallIT {
 
   /** Returns the ports of the active and the permanent rules. */
   private List<String> openPorts() {
-    String rules = "{ firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules; }";
+    String rules =
+        "{ firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules; }";
     return lab.asRoot("node1", rules + " | grep -oP 'port=\"\\K[0-9]+'").lines().toList();
   }
 

@@ -47,7 +47,8 @@ class NodePortIT {
     CommandOutput refused = run(inventory, "install", "--output", "json").expectExit(3);
     assertThat(refused.out()).contains("components.kubernetes-kafka: node_port: 30092");
     assertThat(refused.count("changed")).isZero();
-    Matcher deletion = Pattern.compile("kubectl [^\"]* delete service [^\"]*").matcher(refused.out());
+    Matcher deletion =
+        Pattern.compile("kubectl [^\"]* delete service [^\"]*").matcher(refused.out());
     assertThat(deletion.find()).isTrue();
 
     lab.asRoot("node1", deletion.group());
@@ -73,13 +74,15 @@ class NodePortIT {
   private String installConsole(HostsYaml inventory, Path directory) throws IOException {
     CommandOutput installed = run(inventory, "install", "--only", "kafka-console", "-v");
     run(inventory, "client", "--console", "-o", directory.toString()).expectExit(0);
-    String password = Files.readAllLines(directory.resolve("console.txt")).getLast().split("=", 2)[1];
+    String password =
+        Files.readAllLines(directory.resolve("console.txt")).getLast().split("=", 2)[1];
     assertThat(installed.expectExit(3).toString()).doesNotContain(password);
     return password;
   }
 
   private String brokerImage() {
-    return lab.asRoot("node1", KUBECTL + "get pod kafka-0 -o 'jsonpath={.spec.containers[0].image}'");
+    return lab.asRoot(
+        "node1", KUBECTL + "get pod kafka-0 -o 'jsonpath={.spec.containers[0].image}'");
   }
 
   private String services() {

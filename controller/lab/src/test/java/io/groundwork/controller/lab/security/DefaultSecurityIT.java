@@ -54,7 +54,8 @@ class DefaultSecurityIT {
   void aRepairWithALowerEncryptionOpensNoPort() throws Exception {
     lab.markDirty();
     lab.restore(LabState.KAFKA_4_DEFAULT);
-    Rebuilds older = new Rebuilds(lab, lab.defaultInventory().set(SECURITY + "/encryption", "both"));
+    Rebuilds older =
+        new Rebuilds(lab, lab.defaultInventory().set(SECURITY + "/encryption", "both"));
     lab.asRoot("node2", "systemctl stop kafka; rm -r /var/lib/kafka /etc/kafka/server.properties");
 
     older.rebuild("node2").expectExit(0);

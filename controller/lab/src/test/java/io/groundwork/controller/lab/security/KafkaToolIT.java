@@ -56,7 +56,8 @@ class KafkaToolIT {
     Groundwork.install(cluster.set("/components/security/users", USERS)).expectExit(0);
     inventory = cluster.write().toString();
 
-    shell("printf 'plum-0\\nplüm-1\\nplum-2\\n' | kafka console-producer --topic orders").expectExit(0);
+    shell("printf 'plum-0\\nplüm-1\\nplum-2\\n' | kafka console-producer --topic orders")
+        .expectExit(0);
     String read = "kafka --as billing console-consumer --group billing --from-beginning --topic ";
     softly.assertThat(out(read + "orders --max-messages 3")).isEqualTo("plum-0\nplüm-1\nplum-2\n");
     CommandOutput denied = shell("kafka --as billing topics --delete --topic orders");
@@ -93,7 +94,8 @@ class KafkaToolIT {
   void kafka3TakesTheLoginOfAUserWithACertificate() {
     HostsYaml cluster =
         alone(lab.inventory(), "node2", "both")
-            .set("/components/security/users", "{admin: {administrator: true, login: certificate}}");
+            .set(
+                "/components/security/users", "{admin: {administrator: true, login: certificate}}");
 
     softly.assertThat(installAndFollowTheEnding(cluster)).contains(":9092 (plaintext");
     softly.assertThat(out("kafka --as admin cluster cluster-id")).startsWith("Cluster ID: ");
@@ -105,7 +107,8 @@ class KafkaToolIT {
         alone(lab.kafka4Inventory(), "node3", "none")
             .set("/components/kafka/properties", "{auto.create.topics.enable: false}"));
 
-    shell("seq 300000 | kafka console-producer --topic hello --compression-codec zstd").expectExit(0);
+    shell("seq 300000 | kafka console-producer --topic hello --compression-codec zstd")
+        .expectExit(0);
     // The consumer would never end, if not because head has.
     softly
         .assertThat(out("kafka console-consumer --topic hello --from-beginning | head -n 100001"))
@@ -185,7 +188,8 @@ class KafkaToolIT {
         "cd %s; groundwork() { %s -i %s \"$@\"; }; kafka() { groundwork kafka \"$@\"; }; %s"
             .formatted(folder, Lab.sources().resolve("groundwork"), inventory, line);
     return RunningCommand.start(
-            Map.of("XDG_STATE_HOME", folder.toString(), "GROUNDWORK_BUILD", "no", "LC_ALL", "C.UTF-8"),
+            Map.of(
+                "XDG_STATE_HOME", folder.toString(), "GROUNDWORK_BUILD", "no", "LC_ALL", "C.UTF-8"),
             List.of("bash", "-c", script))
         .await(LIMIT);
   }

@@ -100,7 +100,8 @@ class InventoryHistoryTest {
     Entry second = new Entry(2, "b", 1000, "bob");
 
     InventoryHistory both =
-        new InventoryHistory(List.of(second), Map.of()).and(new InventoryHistory(List.of(first), Map.of()));
+        new InventoryHistory(List.of(second), Map.of())
+            .and(new InventoryHistory(List.of(first), Map.of()));
 
     assertThat(both.after("a")).containsExactly(second);
     assertThat(both.after("b")).isEmpty();

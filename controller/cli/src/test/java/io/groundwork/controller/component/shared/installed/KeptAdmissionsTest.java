@@ -111,8 +111,8 @@ class KeptAdmissionsTest {
 
   @Test
   void aRepairWithAnOlderFileGivesNoServiceItsAclsBack(@TempDir Path folder) {
-    older
-        .set("/components/security", "{encryption: both, authority: " + folder.resolve("ca") + "}");
+    older.set(
+        "/components/security", "{encryption: both, authority: " + folder.resolve("ca") + "}");
     var _ = older.preflight("security");
     List<Phase> phases = older.phases(Broker.NAME);
 
@@ -125,7 +125,8 @@ class KeptAdmissionsTest {
   /** Hosts have these words on record. With others, every older file would seem to open them. */
   @Test
   void theWordsOfTheRecordStay() {
-    assertThat(InventoryHistory.NONE.admitting(older.inventory(), COMPONENTS).admitted().get("node1"))
+    assertThat(
+            InventoryHistory.NONE.admitting(older.inventory(), COMPONENTS).admitted().get("node1"))
         .contains(
             "10.1.2.0/24 may pass the firewall",
             "10.1.2.0/24 may pass the firewall to the metrics",

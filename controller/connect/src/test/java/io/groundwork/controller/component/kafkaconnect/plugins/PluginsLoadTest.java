@@ -190,9 +190,7 @@ class PluginsLoadTest {
     PlanContext hosts = cluster.hosts.planContext();
 
     new KafkaConnectComponent()
-        .preflight(
-            new PlanContext(hosts.inventory(), hosts.facts(), archives),
-            findings);
+        .preflight(new PlanContext(hosts.inventory(), hosts.facts(), archives), findings);
 
     assertThat(FindingText.problems(FindingText.errors(findings.all())))
         .contains("E c1 connect-plugins: plug-in shop needs Java 21");

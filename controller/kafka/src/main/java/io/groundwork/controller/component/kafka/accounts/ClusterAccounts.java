@@ -91,8 +91,8 @@ public final class ClusterAccounts {
   /**
    * Returns the same phases for a command other than install: they delete no user and no ACL, and
    * change no user's password. Services get their accounts, because their files follow the
-   * inventory. Users get nothing, because an older file would bring back what was revoked. For
-   * that reason, a file that is known as older changes no service's account or connector either.
+   * inventory. Users get nothing, because an older file would bring back what was revoked. For that
+   * reason, a file that is known as older changes no service's account or connector either.
    */
   public static List<Phase> leaveToInstall(PlanContext planContext, List<Phase> phases) {
     if (InstalledCluster.of(planContext).hasNewerInventory()) {

@@ -90,7 +90,8 @@ record DefaultAnonymousAcls(PlanContext planContext) {
   private boolean needsLogin(ServiceAddress server) {
     return brokers()
         .map(KafkaListeners::settings)
-        .anyMatch(each -> List.of(each.scramPort(), each.certificatePort()).contains(server.port()));
+        .anyMatch(
+            each -> List.of(each.scramPort(), each.certificatePort()).contains(server.port()));
   }
 
   private Stream<Host> brokers() {

@@ -250,7 +250,10 @@ public record KafkaSettings(
 
   /** Checks whether the broker creates a topic that a client asks for. */
   public boolean createsTopics() {
-    return !properties.getOrDefault("auto.create.topics.enable", "true").strip().equalsIgnoreCase("false");
+    return !properties
+        .getOrDefault("auto.create.topics.enable", "true")
+        .strip()
+        .equalsIgnoreCase("false");
   }
 
   /** Returns why this cluster cannot run its version, or null. */

@@ -40,10 +40,12 @@ public final class PlainPorts {
   public static void require(
       HostRequirements requirements, Inventory inventory, Host host, RequiredPort port) {
     if (!isTakenByTls(inventory, host, port.first())) {
-      requirements.ports(List.of(port), planContext -> {
-        KafkaListeners listeners = KafkaListeners.of(planContext);
-        return PortUse.of(listeners.wanted().isPlain(), listeners.present().isPlain());
-      });
+      requirements.ports(
+          List.of(port),
+          planContext -> {
+            KafkaListeners listeners = KafkaListeners.of(planContext);
+            return PortUse.of(listeners.wanted().isPlain(), listeners.present().isPlain());
+          });
     }
   }
 

@@ -74,7 +74,7 @@ public record AcceptedEdits(PlanContext planContext, Brokers brokers) {
   /** Checks for an entry that is unused, or was used for a part of the brokers. */
   boolean accepts(PropertyEdit edit) {
     return new BrokerAcceptances(planContext, brokers)
-        .accepts(edit.name(), word(edit.effect(), edit.wanted()), edit.isUnderWay())
+            .accepts(edit.name(), word(edit.effect(), edit.wanted()), edit.isUnderWay())
         && entries().stream().anyMatch(entry -> entry.setting().equals(edit.name()));
   }
 

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 record ClosingPorts(Brokers brokers, BiPredicate<String, String> isInRun) {
   /** Checks whether the run closes any port for clients, or the plaintext one for workers. */
   boolean exist() {
-    return beginsToLimit() || brokers.reachable().stream().anyMatch(broker -> !closed(broker).isEmpty());
+    return beginsToLimit()
+        || brokers.reachable().stream().anyMatch(broker -> !closed(broker).isEmpty());
   }
 
   List<Finding> findings(KafkaOwnership owned) {

@@ -15,14 +15,18 @@ public final class FirstMessage {
   /** Returns them, after one that creates the topic if the brokers would not. */
   public static List<FirstCommand> commands(Inventory inventory) {
     List<FirstCommand> commands = new ArrayList<>();
-    if (!inventory.with(Broker.NAME).stream().allMatch(each -> Broker.settings(each).createsTopics())) {
+    if (!inventory.with(Broker.NAME).stream()
+        .allMatch(each -> Broker.settings(each).createsTopics())) {
       commands.add(
-          new FirstCommand("Create a topic", null, "kafka topics --create --if-not-exists" + TOPIC));
+          new FirstCommand(
+              "Create a topic", null, "kafka topics --create --if-not-exists" + TOPIC));
     }
     commands.add(new FirstCommand("Send a message", "hello", "kafka console-producer" + TOPIC));
     commands.add(
         new FirstCommand(
-            "Read it", null, "kafka console-consumer" + TOPIC + " --from-beginning --max-messages 1"));
+            "Read it",
+            null,
+            "kafka console-consumer" + TOPIC + " --from-beginning --max-messages 1"));
     return commands;
   }
 }

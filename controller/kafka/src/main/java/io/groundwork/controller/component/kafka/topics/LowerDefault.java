@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 /**
  * A broker's change to a default that keeps fewer messages.
  *
- * @param unaccepted the lower settings that the operator has not accepted; what they would delete is
- *     refused
+ * @param unaccepted the lower settings that the operator has not accepted; what they would delete
+ *     is refused
  * @param unwritten those of them whose value is in force only because a line is missing
  * @param entries what kafka.accept needs for them, after the missing lines are written
  */

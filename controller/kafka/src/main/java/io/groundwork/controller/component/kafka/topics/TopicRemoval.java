@@ -102,8 +102,7 @@ public record TopicRemoval(Brokers brokers, String topic) {
               "Delete it from kafka.topics."));
     }
     boolean isAutomatic =
-        brokers.all().stream()
-            .anyMatch(broker -> broker.settings().createsTopics());
+        brokers.all().stream().anyMatch(broker -> broker.settings().createsTopics());
     if (isAutomatic) {
       warnings.add(
           comeback(

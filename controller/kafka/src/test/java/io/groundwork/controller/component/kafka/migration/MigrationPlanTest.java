@@ -56,7 +56,8 @@ class MigrationPlanTest {
 
   @Test
   void superUsersWithoutALoginGetTheirAclsBeforeTheMigrationLimitsThem(@TempDir Path folder) {
-    lab.cluster.set("/components/security", "{encryption: both, authority: %s/ca}".formatted(folder));
+    lab.cluster.set(
+        "/components/security", "{encryption: both, authority: %s/ca}".formatted(folder));
     var _ = lab.cluster.preflight("security");
     lab.run(Integer.MAX_VALUE);
     assertThat(lab.file("node1", Broker.PROPERTIES)).contains("User:ANONYMOUS");
