@@ -3,6 +3,8 @@ package io.groundwork.controller.component.kafkaconsole;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.resource.KubernetesPassword;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostRequirements;
@@ -46,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a web console for Kafka in the Kubernetes cluster: Kafbat UI. */
 @AutoService(Component.class)
-public final class KafkaConsoleComponent implements KubernetesWorkload, InstalledValues {
+public final class KafkaConsoleComponent implements AccessControl, KubernetesWorkload, InstalledValues {
   private static final String NAME = ConsoleManifest.NAME;
   private static final String LOCKED_OUT =
       "the console connects without TLS, which these brokers refuse";
@@ -60,6 +62,11 @@ public final class KafkaConsoleComponent implements KubernetesWorkload, Installe
 
   private static KafkaConsoleSettings settings(Host host) {
     return host.settings(NAME, KafkaConsoleSettings.class);
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return WorkloadRules.admissions(NAME, settings(host).nodePort());
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.secret.SecretWords;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.SecuritySettings;
+import io.groundwork.controller.component.shared.setting.SettingOverride;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.Check;
 import io.groundwork.inventory.Host;
@@ -53,6 +55,17 @@ public final class WorkloadRules {
             component);
       }
     }
+  }
+
+  /** Returns what a component's setting {@code node_port} admits. */
+  public static List<Admission> admissions(String component, @Nullable Integer nodePort) {
+    return nodePort == null
+        ? List.of()
+        : List.of(
+            new Admission(
+                Admission.EVERYBODY,
+                "reach the node port of " + component,
+                host -> SettingOverride.with(host, component, "nodePort", null)));
   }
 
   /** Refuses a stated encryption beside pods without TLS, until their hosts accept that. */

@@ -1,6 +1,8 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -27,6 +29,7 @@ import io.groundwork.controller.component.kubernetes.UnlistedWorkload;
 import io.groundwork.controller.component.kubernetes.VolumeClaim;
 import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.controller.component.kubernetes.WorkloadReady;
+import io.groundwork.controller.component.kubernetes.WorkloadRules;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -41,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs Kafka in the Kubernetes cluster, on the hosts with the role. */
 @AutoService(Component.class)
 public final class KubernetesKafkaComponent
-    implements KubernetesWorkload, RebootHooks, InstalledValues, UnlistedPorts {
+    implements AccessControl, KubernetesWorkload, RebootHooks, InstalledValues, UnlistedPorts {
   private static final String NAME = KubernetesKafka.NAME;
   private static final int FIRST_NODE_PORT = 30000;
   private static final int LAST_NODE_PORT = 32767;
@@ -50,6 +53,11 @@ public final class KubernetesKafkaComponent
   public ComponentSchema schema() {
     return new ComponentSchema(
         NAME, KubernetesKafkaSettings.class, true, false, List.of("kubeadm"));
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return WorkloadRules.admissions(NAME, KubernetesKafka.settings(host).nodePort());
   }
 
   @Override

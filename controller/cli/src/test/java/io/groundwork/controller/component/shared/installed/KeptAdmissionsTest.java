@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.KeepsRunningSettings;
 import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
 import io.groundwork.controller.component.Phase;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repairs a cluster with an inventory that admits more than the one that was installed last. */
 class KeptAdmissionsTest {
@@ -120,6 +123,23 @@ class KeptAdmissionsTest {
         .anyMatch(phase -> phase.has(KafkaAccounts.class));
     assertThat(ClusterAccounts.leaveToInstall(after(older, newer), phases))
         .noneMatch(phase -> phase.has(KafkaAccounts.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kubernetes-kafka", "kafka-console"})
+  void aNodePortIsAnAdmissionThatCanBeWithdrawn(String name) {
+    var component = (AccessControl) PlanContextBuilder.component(name);
+    Host host =
+        PlanContextBuilder.example("kafka-on-kubernetes.yaml")
+            .set("/components/" + name + "/node_port", "31000")
+            .inventory()
+            .with(name)
+            .getFirst();
+
+    Admission port = component.admissions(host).getFirst();
+
+    assertThat(port.text()).isEqualTo("everybody may reach the node port of " + name);
+    assertThat(component.admissions(port.withdrawal().apply(host))).isEmpty();
   }
 
   /** Hosts have these words on record. With others, every older file would seem to open them. */

@@ -2,6 +2,7 @@ package io.groundwork.controller.component.shared.setting;
 
 import io.groundwork.inventory.Host;
 import java.lang.reflect.RecordComponent;
+import org.jspecify.annotations.Nullable;
 
 /** Changes single settings of a host, for states that the inventory does not describe. */
 public final class SettingOverride {
@@ -12,7 +13,7 @@ public final class SettingOverride {
    *
    * @param field the name of the setting's field in its record
    */
-  public static Host with(Host host, String component, String field, Object value) {
+  public static Host with(Host host, String component, String field, @Nullable Object value) {
     Record settings = host.settings(component, Record.class);
     RecordComponent[] fields = settings.getClass().getRecordComponents();
     Class<?>[] types = new Class<?>[fields.length];
