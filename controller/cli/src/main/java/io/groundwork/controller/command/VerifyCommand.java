@@ -55,7 +55,7 @@ public final class VerifyCommand extends HostCommand {
 
   @Override
   public void run(RunContext context) {
-    ClusterReading reading = new ClusterReader(context).forPlan(Access.VERIFY);
+    ClusterReading reading = new ClusterReader(context).forComparison(Access.VERIFY);
     PlanContext all = reading.hosts();
     ComponentChecks checks = new ComponentChecks(context);
     checks.reportMachines(all);

@@ -150,6 +150,22 @@ class DefaultEncryptionTest {
     assertThat(ofRepair(Kafka4Install.complete().remove(SECURITY))).isEqualTo(EncryptionStage.OFF);
   }
 
+  @Test
+  void verifyNeedsNoLineButComparesWithALowerOne() {
+    new RunScenario(Kafka4Install.complete().remove(SECURITY))
+        .run(context -> {
+          var _ = new ClusterReader(context).forComparison(Access.VERIFY);
+          assertThat(context.runInputs().settled().unstated()).isEmpty();
+        });
+    new RunScenario(installed("required").set(ENCRYPTION, "both"))
+        .run(context ->
+            assertThat(
+                    KafkaListeners.of(
+                            new ClusterReader(context).forComparison(Access.VERIFY).hosts())
+                        .wanted())
+                .isEqualTo(EncryptionStage.PREFERRED));
+  }
+
   @ParameterizedTest
   @CsvSource({"required, both, REQUIRED", "required, none, REQUIRED", "both, none, PREFERRED"})
   void aRepairNeverLowersTheEncryption(String running, String stated, EncryptionStage kept) {

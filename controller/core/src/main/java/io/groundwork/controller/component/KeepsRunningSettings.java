@@ -14,8 +14,10 @@ import java.util.function.UnaryOperator;
 public interface KeepsRunningSettings extends Component {
   /** What a run does with the inventory. */
   enum Purpose {
-    /** It installs the inventory, or compares the hosts with it. */
+    /** It installs the inventory, or says whether that will work. */
     FOLLOW_INVENTORY,
+    /** It reports how the cluster differs from the inventory. */
+    COMPARE,
     /** It repairs or operates the cluster as it is. */
     KEEP_CLUSTER
   }

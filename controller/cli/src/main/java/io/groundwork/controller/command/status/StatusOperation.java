@@ -61,7 +61,7 @@ public final class StatusOperation implements Operation {
 
     PlanContext reached =
         plans
-            ? new ClusterReader(context).forPlan(Access.STATUS).hosts()
+            ? new ClusterReader(context).forComparison(Access.STATUS).hosts()
             : new HungMembers(context, new ClusterReader(context).read(Access.STATUS)).find();
     if (reached.facts().isEmpty()) {
       return;

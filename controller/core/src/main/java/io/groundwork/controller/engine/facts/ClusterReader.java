@@ -84,8 +84,17 @@ public final class ClusterReader {
    * @throws RunAbortedException if the run must end here; the reason has been reported
    */
   public ClusterReading forPlan(Access access) {
+    return forPlan(access, Purpose.FOLLOW_INVENTORY);
+  }
+
+  /** Reads as {@link #forPlan} does, for a command that judges the cluster and not an install. */
+  public ClusterReading forComparison(Access access) {
+    return forPlan(access, Purpose.COMPARE);
+  }
+
+  private ClusterReading forPlan(Access access, Purpose purpose) {
     ResolveArchives archives = new ResolveArchives(context);
-    PlanContext reached = new HungMembers(context, read(access, Purpose.FOLLOW_INVENTORY)).find();
+    PlanContext reached = new HungMembers(context, read(access, purpose)).find();
     if (!reached.facts().isEmpty()) {
       reached.unreachable().forEach(this::reportUnchecked);
     }

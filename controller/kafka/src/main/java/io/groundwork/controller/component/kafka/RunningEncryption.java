@@ -84,7 +84,7 @@ final class RunningEncryption {
     if (stated == Encryption.NONE && isOpen()) {
       return traces.hasWorkWithoutTls() ? RunSettings.AS_LISTED : new RunSettings(OPEN, List.of());
     }
-    if (purpose == Purpose.FOLLOW_INVENTORY || isNew()) {
+    if (purpose != Purpose.KEEP_CLUSTER || isNew()) {
       return RunSettings.AS_LISTED;
     }
     // ZooKeeper alone does not show whether its brokers still have their plaintext port.

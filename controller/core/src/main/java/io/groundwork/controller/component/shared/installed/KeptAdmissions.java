@@ -18,7 +18,7 @@ public final class KeptAdmissions {
   public static Optional<RunSettings> of(PlanContext hosts, Purpose purpose) {
     InstalledCluster cluster = InstalledCluster.of(hosts);
     InventoryHistory history = cluster.inventories();
-    if (purpose == Purpose.FOLLOW_INVENTORY) {
+    if (purpose != Purpose.KEEP_CLUSTER) {
       return Optional.of(RunSettings.AS_LISTED);
     }
     if (history.admitted().isEmpty() || !cluster.hasNewerInventory()) {
