@@ -3,6 +3,7 @@ package io.groundwork.controller.command.adopt;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.controller.command.init.NamedHosts;
+import io.groundwork.controller.command.init.PortablePaths;
 import io.groundwork.controller.command.init.StarterArchives;
 import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.component.Component;
@@ -75,7 +76,9 @@ public record AdoptOperation(
         new Adoption(context.sessionPool(), archives, files, findings)
             .describe(FormerHost.withOwnNames(hosts), isSharedAccepted);
     context.throwIfCancelled();
-    files.write(draft.text(named.ssh(), sudo, files.cluster()));
+    List<String> ssh =
+        named.sshWithKnownKeys().stream().map(PortablePaths.of(files.inventory())::rewrite).toList();
+    files.write(draft.text(ssh, sudo, files.cluster()));
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     findings.reportWarnings();
     boolean isValid = validate(context.components(), events);
