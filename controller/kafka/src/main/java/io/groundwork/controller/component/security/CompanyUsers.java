@@ -80,7 +80,6 @@ public final class CompanyUsers {
   }
 
   /** Returns the users to whom a plan gives another subject than any broker has for them. */
-  /** Returns the users to whom a plan gives another subject than the brokers have. */
   public static List<String> withOtherSubject(PlanContext planContext, List<Planned> plan) {
     List<Map<String, String>> installed = installed(planContext);
     Set<String> users = new TreeSet<>();
