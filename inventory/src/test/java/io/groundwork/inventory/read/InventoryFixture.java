@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +152,26 @@ public final class InventoryFixture {
               "PORT", "2200",
               "WORDS", "not-a-number",
               "EMPTY", ""));
+
+  public record SampleUser(
+      @Setting(doc = "All rights.", value = "false") boolean administrator,
+      @Setting(doc = "Rights by topic.") Map<String, List<String>> topics,
+      @Setting(doc = "Groups.") List<String> groups) {}
+
+  public record SampleSecurity(
+      @Setting(doc = "Encryption.") @Nullable String encryption,
+      @Setting(doc = "Port for passwords.", value = "9094") int scramPort,
+      @Setting(doc = "Port for certificates.", value = "9095") int certificatePort,
+      @Setting(doc = "Port of controllers.", value = "9096") int controllerPort,
+      @Setting(doc = "Users.") Map<String, SampleUser> users) {}
+
+  /** Loads a file of the examples. They have security only where it is written. */
+  public static LoadResult loadExample(String name) {
+    List<ComponentSchema> all = new ArrayList<>(COMPONENTS);
+    all.add(
+        new ComponentSchema("security", SampleSecurity.class, false, true, List.of(), _ -> false));
+    return InventoryLoader.load(Path.of("examples", name + ".yaml"), all, SECRETS);
+  }
 
   public static LoadResult load(Path file) {
     return InventoryLoader.load(file, COMPONENTS, SECRETS);

@@ -41,7 +41,7 @@ class InventoryLoaderTest {
         "vagrant"
       })
   void everyExampleLoadsWithoutProblems(String name) {
-    LoadResult result = InventoryFixture.load(Path.of("examples", name + ".yaml"));
+    LoadResult result = InventoryFixture.loadExample(name);
 
     assertThat(problems(result)).isEmpty();
     assertThat(result.inventory().hosts()).isNotEmpty();
@@ -60,12 +60,12 @@ class InventoryLoaderTest {
 
   @Test
   void aHostHasItsRolesTheirNeedsAndComponentsOfAllHosts() {
-    Inventory inventory = InventoryFixture.load(Path.of("examples/three-nodes.yaml")).inventory();
+    Inventory inventory = InventoryFixture.loadExample("three-nodes").inventory();
     Host node2 = inventory.hosts().get("node2");
 
     assertThat(inventory.cluster()).isEqualTo("lab");
     assertThat(node2.settings().keySet())
-        .containsExactly("hosts", "baseline", "jdk", "kafka", "kafka-controller");
+        .containsExactly("hosts", "baseline", "security", "jdk", "kafka", "kafka-controller");
     assertThat(node2.settings("kafka", InventoryFixture.SampleKafka.class).id()).isEqualTo(1);
     assertThat(node2.settings("kafka", InventoryFixture.SampleKafka.class).logDirs())
         .containsExactly("/var/lib/kafka");
@@ -75,8 +75,7 @@ class InventoryLoaderTest {
 
   @Test
   void settingsOfAHostOverrideThoseOfTheClusterKeyByKey() {
-    Inventory inventory =
-        InventoryFixture.load(Path.of("examples/root-other-ports.yaml")).inventory();
+    Inventory inventory = InventoryFixture.loadExample("root-other-ports").inventory();
     Host third = inventory.hosts().get("r7n3");
     InventoryFixture.SampleKafka kafka =
         third.settings("kafka", InventoryFixture.SampleKafka.class);
@@ -84,7 +83,7 @@ class InventoryLoaderTest {
     assertThat(third.ssh().port()).isEqualTo(2222);
     assertThat(third.ssh().knownHosts()).isEqualTo("~/.ssh/known_hosts.rack7");
     assertThat(kafka.logDirs()).hasSize(3);
-    assertThat(kafka.port()).isEqualTo(19092);
+    assertThat(kafka.heap().toString()).isEqualTo("4g");
   }
 
   @Test

@@ -314,7 +314,7 @@ class NfsComponentTest {
     assertThat(nfs.requirements(cluster.inventory(), cluster.host("server")).ports().get(0))
         .hasToString(
             "RequiredPort[what=NFS, protocol=tcp, first=2049, last=2049, hosts=[client, server],"
-                + " networks=[10.77.0.0/24], clients=false]");
+                + " networks=[10.77.0.0/24], outsiders=NONE]");
     assertThat(nfs.requirements(cluster.inventory(), cluster.host("client")).ports()).isEmpty();
   }
 

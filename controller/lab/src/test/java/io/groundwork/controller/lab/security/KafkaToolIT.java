@@ -62,7 +62,7 @@ class KafkaToolIT {
     softly.assertThat(out(read + "orders --max-messages 3")).isEqualTo("plum-0\nplüm-1\nplum-2\n");
     CommandOutput denied = shell("kafka --as billing topics --delete --topic orders");
     softly.assertThat(denied.exit()).isEqualTo(1);
-    softly.assertThat(denied.text()).contains("AuthorizationException");
+    softly.assertThat(denied.text()).contains("authorization failed");
 
     followTheGuide();
     Files.writeString(
