@@ -11,7 +11,7 @@ settings:
   No service of the cluster uses this name:
     [baseline.canonical_name]
   The hosts have no package repository and no firewalld:
-    [baseline.repositories.*, baseline.packages, baseline.internet.*, baseline.firewall, baseline.clients]
+    [baseline.repositories.*, baseline.packages, baseline.internet.*, baseline.firewall, baseline.clients, baseline.monitors]
   The archives are local files with their digests beside them:
     [baseline.proxy, jdk.download, jdk.sha256, jdk.sha512, kafka.download, kafka.sha256, kafka.sha512,
      zookeeper.download, zookeeper.sha256, zookeeper.sha512, kafka-connect.download, kafka-connect.sha256, kafka-connect.sha512,

@@ -29,7 +29,8 @@ public final class AllComponents {
             encrypted(withMachineSettings(PlanContextBuilder.kafka4()), authority),
             encrypted(PlanContextBuilder.threeNodes(), authority),
             PlanContextBuilder.threeNodes().set("/components/zookeeper/dynamic_reconfig", "true"),
-            PlanContextBuilder.example("kafka-on-kubernetes.yaml"),
+            PlanContextBuilder.example("kafka-on-kubernetes.yaml")
+                .set("/components/kafka-console/node_port", "30080"),
             PlanContextBuilder.example("kafka-on-kubernetes-nfs.yaml")
                 .set("/components/nfs/versions", "[3, 4]"),
             PlanContextBuilder.example("pulsar.yaml"),

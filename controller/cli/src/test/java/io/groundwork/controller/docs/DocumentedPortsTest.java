@@ -60,7 +60,7 @@ class DocumentedPortsTest {
   void aRowNamesTheClientsOnlyIfTheFirewallOpensThePortForThem() {
     for (List<String> row : table.rows()) {
       for (String port : Page.code(row.get(0))) {
-        assertThat(Page.code(row.get(2)).contains("clients"))
+        assertThat(Page.code(row.get(2)).contains("clients") || row.get(2).contains("everybody"))
             .as("whether the row of %s in docs/reference/nodes.md names `clients`", port)
             .isEqualTo(REQUIRED.containsKey(port) && REQUIRED.get(port).clients());
       }

@@ -77,7 +77,9 @@ public record AdoptOperation(
             .describe(FormerHost.withOwnNames(hosts), isSharedAccepted);
     context.throwIfCancelled();
     List<String> ssh =
-        named.sshWithKnownKeys().stream().map(PortablePaths.of(files.inventory())::rewrite).toList();
+        named.sshWithKnownKeys().stream()
+            .map(PortablePaths.of(files.inventory())::rewrite)
+            .toList();
     files.write(draft.text(ssh, sudo, files.cluster()));
     reached.facts().keySet().forEach(context.hostOutcomes()::markComplete);
     findings.reportWarnings();

@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a web console for Kafka in the Kubernetes cluster: Kafbat UI. */
 @AutoService(Component.class)
-public final class KafkaConsoleComponent implements AccessControl, KubernetesWorkload, InstalledValues {
+public final class KafkaConsoleComponent
+    implements AccessControl, KubernetesWorkload, InstalledValues {
   private static final String NAME = ConsoleManifest.NAME;
   private static final String LOCKED_OUT =
       "the console connects without TLS, which these brokers refuse";
