@@ -44,7 +44,6 @@ import java.util.stream.Stream;
 final class RunningEncryption {
   private static final String SECURITY = SecuritySettings.NAME;
   private static final String GUIDE = "docs/guides/security.md#switch-tls-on-in-a-serving-cluster";
-  private static final UnaryOperator<Host> OPEN = host -> host.without(SECURITY);
 
   private final PlanContext hosts;
   private final Inventory inventory;
@@ -82,7 +81,9 @@ final class RunningEncryption {
 
   private RunSettings ofStated(Encryption stated) {
     if (stated == Encryption.NONE && isOpen()) {
-      return traces.hasWorkWithoutTls() ? RunSettings.AS_LISTED : new RunSettings(OPEN, List.of());
+      return traces.hasWorkWithoutTls()
+          ? RunSettings.AS_LISTED
+          : new RunSettings(RunningEncryption::opened, List.of());
     }
     if (purpose != Purpose.KEEP_CLUSTER || isNew()) {
       return RunSettings.AS_LISTED;
@@ -102,11 +103,11 @@ final class RunningEncryption {
   private RunSettings ofDefault() {
     if (isNew()) {
       return hasData() && !traces.hasAuthority()
-          ? new RunSettings(OPEN, List.of(unknown()))
+          ? new RunSettings(RunningEncryption::opened, List.of(unknown()))
           : RunSettings.AS_LISTED;
     }
     if (isOpen()) {
-      return new RunSettings(OPEN, forInstall(open()));
+      return new RunSettings(RunningEncryption::opened, forInstall(open()));
     }
     if (lowest().isPlain()) {
       return new RunSettings(with(Encryption.BOTH), forInstall(halfOpen()));
@@ -137,6 +138,10 @@ final class RunningEncryption {
         .anyMatch(host ->
             Broker.settings(host).logDirs().stream()
                 .anyMatch(directory -> MetaProperties.of(hosts.facts(host), directory) != null));
+  }
+
+  private static Host opened(Host host) {
+    return host.without(SECURITY);
   }
 
   private static UnaryOperator<Host> with(Encryption encryption) {
