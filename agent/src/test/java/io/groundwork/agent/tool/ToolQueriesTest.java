@@ -2,8 +2,8 @@ package io.groundwork.agent.tool;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.groundwork.agent.NeedsRoot;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ToolAnswer;
 import io.groundwork.agent.query.ToolQuery;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@NeedsRoot
 @Timeout(60)
 class ToolQueriesTest {
   private static final ToolQuery.Login OPEN = new ToolQuery.Login(Map.of(), Map.of(), null);
@@ -30,8 +31,7 @@ class ToolQueriesTest {
           query -> new ToolAnswer.Credentials(Map.of("ssl.keystore.location", cache + "/key")));
 
   @BeforeEach
-  void runsAsRoot() throws IOException {
-    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+  void letTheToolEnterTheCache() throws IOException {
     Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "  groundwork kafka --as orders console-consumer --topic orders --group orders-1"
     })
 public final class KafkaCommand extends HostCommand {
-  /** No tool has these, and one could take them for an abbreviation of its own. */
+  /** Groundwork's options. After the tool's name, the tool could read them as abbreviations. */
   private static final Set<String> OWN_OPTIONS = Set.of("-i", "--inventory", "--as");
 
   @Option(

@@ -106,7 +106,7 @@ final class InventoryValidation {
     return purpose == Purpose.KEEP_CLUSTER ? open : refused;
   }
 
-  /** The problems as they count for one command. */
+  /** Drops the problems of an ignored setting, and lets errors for install not stop a repair. */
   private record OfCommand(List<String> keys, Purpose purpose, Problems problems)
       implements Problems {
     @Override

@@ -126,7 +126,7 @@ public final class RebuildOperation implements Operation {
       accept(context, host, fresh.get());
     }
     facts.putAll(own(context, all));
-    // The only member of a cluster settles the run's settings itself.
+    // In a cluster of one host, only this reading shows which encryption the run must keep.
     all = context.runInputs().inventory();
     host = HostArgument.require(all, "--host", name);
     if (!CloneCleanup.clearIfClone(context, review, host, facts, options)) {

@@ -241,7 +241,7 @@ public final class BaselineComponent
     return FirewallRules.admissions(host);
   }
 
-  /** Speaks for all components that admit clients, because one record has all their admissions. */
+  /** Keeps the admitted clients of all components, because the hosts have one record for them. */
   @Override
   public Optional<RunSettings> runSettings(PlanContext hosts, Purpose purpose) {
     return KeptAdmissions.of(hosts, purpose);
