@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Keeps the guides and runbooks short. Words are counted as by {@code wc -w}. */
 class ManualLengthTest {
   private static final int MAX_WORDS_OF_A_PAGE = 1_500;
-  private static final int MAX_WORDS_IN_ALL = 45_000;
+  private static final int MAX_WORDS_IN_ALL = 44_000;
   private static final String ADVICE =
       "leave out what an error says itself, and move rules for rare cases to docs/reference";
 
