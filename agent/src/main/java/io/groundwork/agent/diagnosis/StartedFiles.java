@@ -1,7 +1,6 @@
 package io.groundwork.agent.diagnosis;
 
 import io.groundwork.agent.facts.ProcFiles;
-import io.groundwork.agent.resource.files.ReleasedTexts;
 import io.groundwork.agent.store.RecordStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +34,7 @@ public record StartedFiles(Path root, String unit) {
       Path present = files.resolve(input);
       if (!isReloaded(input)
           && Files.exists(copy)
-          && (!Files.isRegularFile(present) || Files.mismatch(present, copy) >= 0)
-          && !lacksOnlyThreshold(files.text(record + input), files.text(input))) {
+          && (!Files.isRegularFile(present) || Files.mismatch(present, copy) >= 0)) {
         changed.add(input);
       }
     }
@@ -47,9 +45,5 @@ public record StartedFiles(Path root, String unit) {
         .filter(path -> !Files.exists(files.resolve(path)))
         .forEach(changed::add);
     return changed;
-  }
-
-  private static boolean lacksOnlyThreshold(String started, String present) {
-    return !started.equals(present) && started.equals(ReleasedTexts.withoutThreshold(present));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,19 +30,6 @@ public record MirrorConnector(
    * it.
    */
   public static final String CONFIG_FILTER = "config.properties.exclude";
-
-  /**
-   * Checks whether a connector of version 1.2.0 may do without a setting that came later. While its
-   * mirror works, that is worth no restart.
-   */
-  public static boolean toleratesMissingSetting(
-      String name, ConnectorState present, String setting) {
-    return MirrorSelection.ofConnector(name).isPresent()
-        && !present.hasFailure()
-        && !present.settings().containsKey(CONFIG_FILTER)
-        && Stream.of(CONFIG_FILTER, "use.defaults.from", "transforms", "predicates")
-            .anyMatch(setting::startsWith);
-  }
 
   /** Reads the settings that Connect has stored. */
   public static MirrorConnector of(Map<String, String> settings) {

@@ -119,17 +119,9 @@ public record MirrorRecord(
     return new MirrorSelection(name, topics, new NamePatterns(List.of()), prefix);
   }
 
-  /** Returns the stored form: one line for each value, in the oldest format that has them. */
+  /** Returns the stored form: one line for each value. */
   public String text() {
-    List<String> added = new ArrayList<>();
-    if (!excluded.all().isEmpty()) {
-      added.add("excluded=" + String.join(",", excluded.all()));
-    }
-    if (failover != null) {
-      added.addAll(failover.outcome().lines());
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add("format=" + (added.isEmpty() ? 1 : 2));
+    List<String> lines = new ArrayList<>(List.of("format=2"));
     lines.add("created=" + createdMillis);
     lines.add("source.id=" + origin.clusterId());
     lines.add("source.servers=" + origin.servers());
@@ -141,7 +133,12 @@ public record MirrorRecord(
       lines.add("failover.at=" + failover.millis());
       lines.add("failover.complete=" + failover.isComplete());
     }
-    lines.addAll(added);
+    if (!excluded.all().isEmpty()) {
+      lines.add("excluded=" + String.join(",", excluded.all()));
+    }
+    if (failover != null) {
+      lines.addAll(failover.outcome().lines());
+    }
     return String.join("\n", lines) + "\n";
   }
 

@@ -1,7 +1,6 @@
 package io.groundwork.agent.resource;
 
 import io.groundwork.agent.diagnosis.DiagnosisRequest;
-import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.UnitState;
@@ -96,7 +95,7 @@ public record KafkaConnector(
       drift.add(new Difference(STATE, present.connector().state().word(), state.state().word()));
     }
     TreeSet<String> keys = new TreeSet<>(settings.keySet());
-    keys.removeIf(key -> MirrorConnector.toleratesMissingSetting(name, present, key));
+
     keys.addAll(present.settings().keySet());
     for (String key : keys) {
       String seen = present.settings().get(key);

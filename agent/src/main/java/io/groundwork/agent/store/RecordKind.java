@@ -75,13 +75,8 @@ public enum RecordKind {
 
   /** Returns the text of a record in the newest format, below a comment that says what it is. */
   public String text(String about, List<String> lines) {
-    return text(about, newest, lines);
-  }
-
-  /** Returns the text of a record in a given format. */
-  public static String text(String about, int format, List<String> lines) {
     StringBuilder text = new StringBuilder("# Written by Groundwork: ");
-    text.append(about).append('\n').append(FORMAT).append(format).append('\n');
+    text.append(about).append('\n').append(FORMAT).append(newest).append('\n');
     lines.forEach(line -> text.append(line).append('\n'));
     return text.toString();
   }

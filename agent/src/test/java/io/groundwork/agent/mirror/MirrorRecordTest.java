@@ -38,9 +38,9 @@ class MirrorRecordTest {
   }
 
   @Test
-  void theFrozenSampleOfFormat1IsReadAndWritten() throws IOException {
+  void theFrozenSampleOfFormat1IsReadAndWrittenInFormat2() throws IOException {
     assertThat(MirrorRecord.parse("prod", sample())).isEqualTo(RECORD);
-    assertThat(RECORD.text()).isEqualTo(sample());
+    assertThat(RECORD.text()).isEqualTo(sample().replace("format=1", "format=2"));
   }
 
   @Test

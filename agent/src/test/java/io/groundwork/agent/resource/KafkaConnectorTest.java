@@ -67,23 +67,6 @@ class KafkaConnectorTest {
   }
 
   @Test
-  void aMirrorOfTheLastReleaseGetsItsFiltersOnlyWithAnotherChange() throws IOException {
-    String name = "mirror-prod-messages";
-    Map<String, String> wanted =
-        Map.of("topics", "a", "config.properties.exclude", "x", "transforms", "drop");
-    KafkaConnector mirror =
-        new KafkaConnector(UNIT, List.of(FakeConnect.PORT), name, wanted, Target.RUNNING, false);
-    cluster.put(name, Map.of("topics", "a"), State.RUNNING);
-    assertThat(mirror.observe(machine.node()).differences()).isEmpty();
-
-    cluster.put(name, Map.of("topics", "a"), State.FAILED);
-    assertThat(mirror.observe(machine.node()).differences()).hasSize(2);
-
-    cluster.put(name, Map.of("topics", "a", "config.properties.exclude", "x"), State.RUNNING);
-    assertThat(mirror.observe(machine.node()).has("transforms")).isTrue();
-  }
-
-  @Test
   void changedSecretsAloneReplaceTheSettings() {
     cluster.put("shop", Map.of(KafkaConnector.GENERATION, "1"), State.RUNNING);
     assertThat(change(Map.of(KafkaConnector.GENERATION, "2"), Target.RUNNING))

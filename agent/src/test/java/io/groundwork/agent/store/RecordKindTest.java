@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +13,7 @@ class RecordKindTest {
   @EnumSource
   void everyFormatUpToTheNewestIsRead(RecordKind kind) throws IOException {
     for (int format = 1; format <= kind.newest(); format++) {
-      assertThat(kind.lines(RecordKind.text("a sample.", format, List.of("a=1", "b=2"))))
+      assertThat(kind.lines("# A sample.\nformat=" + format + "\na=1\nb=2\n"))
           .containsExactly("a=1", "b=2");
     }
   }
@@ -23,7 +22,7 @@ class RecordKindTest {
   @EnumSource
   void aLaterFormatIsNamedWithThePath(RecordKind kind) {
     int later = kind.newest() + 1;
-    String text = RecordKind.text("a sample.", later, List.of("a=1"));
+    String text = "format=" + later + "\na=1\n";
 
     assertThatIOException()
         .isThrownBy(() -> RecordStore.parse("/record", text, kind::lines))

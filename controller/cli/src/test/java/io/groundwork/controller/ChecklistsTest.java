@@ -3,12 +3,13 @@ package io.groundwork.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.command.execution.ComponentRegistry;
+import io.groundwork.controller.fixture.ReleasedSamples;
 import io.groundwork.controller.report.Check;
 import io.groundwork.controller.report.Checklist;
 import io.groundwork.controller.report.StatusKind;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -23,13 +24,13 @@ class ChecklistsTest {
     assertThat(checks).extracting(Check::id).doesNotHaveDuplicates();
   }
 
-  @ParameterizedTest
-  @CsvSource({"1.5.0", "1.6.0"})
-  void everyReleasedIdStillNamesACheck(String version) throws IOException {
-    List<String> released =
-        Files.readAllLines(Path.of("src/test/resources/release-" + version, "checks.txt"));
+  @Test
+  void everyReleasedIdStillNamesACheckUnlessItsFaultIsGone() throws IOException {
+    List<String> gone =
+        new ArrayList<>(Files.readAllLines(ReleasedSamples.of("1.6.0", "checks.txt")));
+    gone.removeAll(checks.stream().map(Check::id).toList());
 
-    assertThat(checks).extracting(Check::id).containsAll(released);
+    assertThat(gone).containsExactly("log-journal");
   }
 
   @Test

@@ -2,7 +2,10 @@ package io.groundwork.agent.resource.files;
 
 import java.util.regex.Pattern;
 
-/** Recognizes the forms that files had up to release 1.5.0. */
+/**
+ * Recognizes the forms that files had up to release 1.5.0, so that a reset does not keep them as
+ * edited ones.
+ */
 public final class ReleasedTexts {
   private static final Pattern THRESHOLD =
       Pattern.compile("(?m)^.*(console\\.Threshold=|ThresholdFilter).*\n");
@@ -12,11 +15,6 @@ public final class ReleasedTexts {
 
   private ReleasedTexts() {}
 
-  /** Returns a logging configuration without the line that keeps DEBUG off the console. */
-  public static String withoutThreshold(String text) {
-    return THRESHOLD.matcher(text).replaceAll("");
-  }
-
   /** Checks whether a release wrote the text that was found in place of today's. */
   public static boolean isEarlierForm(String path, String found, String current) {
     return path.matches("/etc/systemd/system/groundwork-.*-repair\\.service")
@@ -24,6 +22,6 @@ public final class ReleasedTexts {
             .matcher(found)
             .replaceAll("")
             .equals(REPAIR_COMMAND.matcher(current).replaceAll(""))
-        : found.equals(withoutThreshold(current));
+        : found.equals(THRESHOLD.matcher(current).replaceAll(""));
   }
 }

@@ -49,11 +49,6 @@ public final class MemberChecklist implements Checklist {
   public static final Check LOG_GAP =
       Check.of("log-gap", "the log files lack a part of the requested time (warning)")
           .reportedBy("`logs`");
-  public static final Check LOG_JOURNAL =
-      Check.of(
-              "log-journal",
-              "a member of an earlier release sends DEBUG or TRACE to the journal until its next start (warning)")
-          .reportedBy("`check`, `install`");
   public static final Check LOG_MOVED =
       Check.of(
               "log-moved",

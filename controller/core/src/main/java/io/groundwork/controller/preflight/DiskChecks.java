@@ -5,7 +5,6 @@ import io.groundwork.agent.condition.Condition.Speed;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.facts.Facts.Mount;
 import io.groundwork.controller.checklist.DiskChecklist;
-import io.groundwork.controller.checklist.MemberChecklist;
 import io.groundwork.controller.checklist.ProgramChecklist;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -66,8 +65,6 @@ final class DiskChecks {
     }
     writable(new HostCheck(findings, host.name(), DiskChecklist.WRITABLE), facts, all);
     inodes(new HostCheck(findings, host.name(), DiskChecklist.INODES), facts, condition, all);
-    LogFile.checkJournal(
-        new HostCheck(findings, host.name(), MemberChecklist.LOG_JOURNAL), host, facts);
     LogFile.check(new HostCheck(findings, host.name(), DiskChecklist.LOG_SPACE), host, facts);
     if (host.has("jdk")) {
       temporary(new HostCheck(findings, host.name(), ProgramChecklist.TMP_EXEC), facts);

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.agent.facts.Fact;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.query.KafkaQuery;
-import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaLogLevels;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.checklist.DiskChecklist;
-import io.groundwork.controller.checklist.MemberChecklist;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.shared.service.LogFile;
 import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.component.shared.setting.LogRules;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -184,58 +181,16 @@ class LoggingTest {
         .hasSize(changes);
   }
 
-  /** Lets a service run with the configuration that release 1.5.0 wrote. */
-  private static void startWithoutThreshold(
-      PlanContextBuilder cluster, String service, String path) {
-    String text = cluster.file(path, service, "node1").content().replaceAll(".*Threshold.*\n", "");
-    cluster
-        .facts("node1")
-        .listener(9092, service + ".service")
-        .file(path, text)
-        .file(ServiceStartRecord.copyPath(service + ".service", path), text);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "4, kafka, log4j2.yaml, INFO",
-    "4, kafka-controller, log4j2.yaml, INFO",
-    "3, kafka, log4j.properties, DEBUG",
-    "3, zookeeper, logback.xml, TRACE"
-  })
-  void theThresholdIsWrittenAtOnceButRestartsNothing(
-      int kafka, String service, String file, String level) {
-    String path = "/etc/" + service + "/" + file;
-    PlanContextBuilder cluster =
-        cluster(kafka).set("/components/" + service + "/logging", "{levels: {aa: " + level + "}}");
-    File wanted = cluster.file(path, service, "node1");
-
-    startWithoutThreshold(cluster, service, path);
-
-    assertThat(cluster.resource(Service.class, service, "node1").inputs()).doesNotContain(path);
-    assertThat(cluster.phases(service))
-        .filteredOn(
-            phase -> phase.resourcesByHost().getOrDefault("node1", List.of()).contains(wanted))
-        .map(Phase::title)
-        .containsExactly("Prepare");
-    Findings findings = new Findings();
-    LogFile.checkJournal(
-        new HostCheck(findings, "node1", MemberChecklist.LOG_JOURNAL),
-        cluster.host("node1"),
-        cluster.gathered("node1"));
-    assertThat(findings.all()).hasSize(level.equals("INFO") ? 0 : 1);
-  }
-
   @Test
-  void aBrokerWithoutTheThresholdRestartsBeforeItLogsDebug() {
+  void aBrokerThatSendsDebugToTheJournalRestarts() {
     String path = "/etc/kafka/log4j2.yaml";
     PlanContextBuilder cluster = cluster(4);
-    startWithoutThreshold(cluster, "kafka", path);
+    String started =
+        cluster.file(path, "kafka", "node1").content().replaceAll(".*Threshold.*\n", "");
+    cluster.facts("node1").file(ServiceStartRecord.copyPath("kafka.service", path), started);
 
     cluster.set("/components/kafka/logging", "{levels: {aa: WARN}}");
-    assertThat(cluster.resource(KafkaLogLevels.class, "kafka", "node1").configuration().content())
-        .doesNotContain("Threshold");
 
-    cluster.set("/components/kafka/logging", "{levels: {aa: DEBUG}}");
     assertThat(cluster.resource(Service.class, "kafka", "node1").inputs()).contains(path);
   }
 

@@ -9,11 +9,8 @@ import java.util.stream.Stream;
 /** Runs a released version. It is taken from this repository's history, and builds itself once. */
 public enum ReleasedVersion {
   V1_0_0("bd64e11c"),
-  V1_1_0("a9234dd3"),
   V1_2_0("d42539f2"),
-  V1_3_0("b4f2f4fe"),
   V1_4_0("085374e6"),
-  V1_5_0("787481ee"),
   V1_6_0("23814c1ae");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
@@ -51,7 +48,7 @@ public enum ReleasedVersion {
         List.of("bash", "-c", EXTRACT, "-", Lab.sources() + "", tree + "", commit);
     RunningCommand.start(Map.of(), extract).await(TIMEOUT).expectExit(0);
     Stream<String> launcher =
-        compareTo(V1_5_0) <= 0
+        compareTo(V1_6_0) < 0
             ? Stream.of("bash", "-c", ON_JAVA_17, tree + "/groundwork")
             : Stream.of(tree + "/groundwork");
     return RunningCommand.start(

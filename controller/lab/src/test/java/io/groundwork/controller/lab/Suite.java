@@ -101,10 +101,10 @@ public final class Suite {
   /** Other C libraries and Debian releases, the packed release, and ways to log in. */
   public static final String PLATFORMS = "platforms";
 
-  /** Clusters that the last five releases installed. */
+  /** Clusters that the last release installed, and Kubernetes and NFS of an older one. */
   public static final String RELEASE = "release";
 
-  /** Clusters that the releases before them installed. */
+  /** Repairs and upgrades of clusters that the first and later releases installed. */
   public static final String OLDER_RELEASES = "older-releases";
 
   /** A new user's first commands, on stock and hardened hosts of the rpm family. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PublicInterfaceTest {
   @Test
   void nothingOfTheLastReleaseIsGone() throws IOException {
-    List<String> released = Files.readAllLines(ReleasedSamples.ofSeventhRelease("interface.txt"));
+    List<String> released = Files.readAllLines(ReleasedSamples.of("1.6.0", "interface.txt"));
     List<String> gone = new ArrayList<>(released);
     gone.removeAll(PublicInterface.lines());
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Reads the frozen sample of the record that a round of reboots keeps on a node. */
 class RebootRecordTest {
   private static String sample() throws IOException {
-    return Files.readString(ReleasedSamples.ofSecondRelease("reboot-round"));
+    return Files.readString(ReleasedSamples.of("1.1.0", "reboot-round"));
   }
 
   @Test

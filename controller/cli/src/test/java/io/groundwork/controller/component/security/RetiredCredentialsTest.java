@@ -435,7 +435,7 @@ class RetiredCredentialsTest {
                     "password bob", new AccountRenewal(2, 0)),
                 Set.of("authority 0123456789abcdef01234567", "signer 0123456789abcdef01234567"),
                 Set.of("given 89abcdef0123456789abcdef")));
-    assertThat(record.file().content()).isEqualTo(text);
+    assertThat(record.file().content()).isEqualTo(text.replace("format=1", "format=2"));
     assertThat(record.account("password ann").text()).isEqualTo("1 after deletion 1");
   }
 

@@ -105,16 +105,11 @@ final class ClusterNameCheck {
         .marks()
         .forEach((key, values) -> {
           List<String> own = wanted.getOrDefault(key, key.endsWith(ID) ? values : List.of());
-          if (!key.endsWith(KEPT) && !values.stream().allMatch(value -> has(own, value))) {
+          if (!key.endsWith(KEPT) && !own.containsAll(values)) {
             differences.add(key.replace('.', ' ') + " " + String.join(", ", values));
           }
         });
     return differences;
-  }
-
-  /** Version 1.2.0 recorded the directory above Pulsar's volumes. */
-  private static boolean has(List<String> own, String recorded) {
-    return own.stream().anyMatch(each -> (each + "/").startsWith(recorded + "/"));
   }
 
   /**

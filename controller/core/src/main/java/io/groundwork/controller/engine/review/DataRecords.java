@@ -173,16 +173,8 @@ final class DataRecords {
    */
   private static List<RecordedDirectory> unrecordedOfFormerSystem(MissingData missing, Host host) {
     DataRecord record = HostData.of(missing.hosts().facts(host)).record();
-    List<String> podStores =
-        missing.declared(host).stream()
-            .map(Declared::directory)
-            .filter(each -> each.kind() == DataDirectory.Kind.POD_STORE)
-            .map(DataDirectory::path)
-            .toList();
     return missing.formerDirectories(host).stream()
         .filter(each -> record.entry(each.path()).isEmpty())
-        // Version 1.2.0 has recorded the directory above Pulsar's volumes.
-        .filter(each -> podStores.stream().noneMatch(path -> path.startsWith(each.path() + "/")))
         .toList();
   }
 

@@ -44,12 +44,7 @@ record InstalledDirectories(
     InstalledCluster.Directories installed = cluster.directories(host, component);
     List<String> used = installed.used();
     List<String> own = installed.inForce();
-    // Version 1.2.0 has recorded only the directory above Pulsar's.
-    List<String> missing =
-        own.stream()
-            .filter(path -> !listed.contains(path))
-            .filter(path -> !used.isEmpty() || listed.stream().noneMatch(each -> isIn(each, path)))
-            .toList();
+    List<String> missing = own.stream().filter(path -> !listed.contains(path)).toList();
     boolean deletes = target.deletesData() && target.components().contains(name);
     List<String> foreign =
         listed.stream()

@@ -44,17 +44,17 @@ class ReleasedLogsTest {
     List<String> connect = List.of("connector sink", "workers joined");
     return List.of(
         Arguments.of(
-            ReleasedSamples.ofThirdRelease("runs/20261228-035837-install-10553.jsonl"), connect),
+            ReleasedSamples.of("1.2.0", "runs/20261228-035837-install-10553.jsonl"), connect),
         Arguments.of(
-            ReleasedSamples.ofFourthRelease("runs/20261230-112325-install-26986.jsonl"), connect),
+            ReleasedSamples.of("1.3.0", "runs/20261230-112325-install-26986.jsonl"), connect),
         Arguments.of(
-            ReleasedSamples.ofFifthRelease("runs/20270102-202537-install-3827.jsonl"),
+            ReleasedSamples.of("1.4.0", "runs/20270102-202537-install-3827.jsonl"),
             List.of("voter 3000", "topics ready")),
         Arguments.of(
-            ReleasedSamples.ofSixthRelease("runs/20270104-173739-install-27968.jsonl"),
+            ReleasedSamples.of("1.5.0", "runs/20270104-173739-install-27968.jsonl"),
             List.of("voter 3000", "topics ready")),
         Arguments.of(
-            ReleasedSamples.ofSeventhRelease("runs/20270109-132115-install-14427.jsonl"),
+            ReleasedSamples.of("1.6.0", "runs/20270109-132115-install-14427.jsonl"),
             List.of("voter 3000", "topics ready")));
   }
 

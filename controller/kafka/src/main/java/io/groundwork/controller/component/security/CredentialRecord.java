@@ -239,10 +239,6 @@ record CredentialRecord(
   /** Returns the file with this record. */
   File file() {
     List<String> lines = new ArrayList<>();
-    // Format 2 adds what reinstates a password. Version 1.3.0 cannot read it.
-    boolean fitsFormat1 =
-        reinstatements.isEmpty()
-            && accounts.values().stream().allMatch(each -> history(each).isEmpty());
     lines.add("generation=" + generation + " renewal=" + renewal + " base=" + base);
     new TreeMap<>(accounts)
         .forEach((key, each) ->
@@ -254,7 +250,7 @@ record CredentialRecord(
         .forEach((secret, count) -> lines.add("reinstated=" + count + " " + secret));
     lines.add(END);
     String about = "which passwords and keys are retired. It holds no secret.";
-    return File.ofRecord(PATH, RecordKind.text(about, fitsFormat1 ? 1 : 2, lines));
+    return File.ofRecord(PATH, RecordKind.CREDENTIALS.text(about, lines));
   }
 
   private static String history(AccountRenewal account) {

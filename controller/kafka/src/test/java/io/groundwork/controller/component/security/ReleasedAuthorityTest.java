@@ -61,7 +61,7 @@ class ReleasedAuthorityTest {
             .issue(host(2), NOW);
 
     assertThat(issued.key() + issued.certificate())
-        .isEqualTo(Files.readString(ReleasedSamples.ofSecondRelease("host-of-generation.pem")));
+        .isEqualTo(Files.readString(ReleasedSamples.of("1.1.0", "host-of-generation.pem")));
   }
 
   @Test

@@ -217,8 +217,8 @@ class RetiredHostKeysTest {
 
   @Test
   void recordsOnTheHostsKeepTheirFormat() throws IOException {
-    String text = Files.readString(ReleasedSamples.ofSecondRelease("retired-keys"));
-    String line = Files.readString(ReleasedSamples.ofSecondRelease("started-keys")).strip();
+    String text = Files.readString(ReleasedSamples.of("1.1.0", "retired-keys"));
+    String line = Files.readString(ReleasedSamples.of("1.1.0", "started-keys")).strip();
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
     cluster.write(new File(RetiredKeys.PATH, text, "root", "root", "0600", false));
     cluster.hosts().facts("node1").file(StartedKeys.request(BROKER), line + "\n");

@@ -37,12 +37,7 @@ class KubernetesReleaseIT {
   }
 
   @Test
-  void neitherAPodNorANodesServiceOfTheSixthReleaseRestarts() {
-    continueWithoutRestarts(ReleasedVersion.V1_5_0);
-  }
-
-  @Test
-  void neitherAPodNorANodesServiceOfTheFifthReleaseRestarts() {
+  void neitherAPodNorANodesServiceWithTheFormerNetworkUnitRestarts() {
     continueWithoutRestarts(ReleasedVersion.V1_4_0);
   }
 

@@ -4,21 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.controller.fixture.HostsYaml;
+import io.groundwork.controller.lab.ClientSettings;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.ConnectWorkers;
+import io.groundwork.controller.lab.FaultScenario;
 import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.LabState;
+import io.groundwork.controller.lab.MirrorSites;
+import io.groundwork.controller.lab.NumberedTopics;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.ReleasedVersion;
 import io.groundwork.controller.lab.Suite;
 import io.groundwork.controller.lab.UnderLoad;
+import io.groundwork.controller.lab.UnitHistory;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -37,17 +46,63 @@ import org.junit.jupiter.api.io.TempDir;
 @UnderLoad
 @Tag(Suite.RELEASE)
 @OnLab(value = LabState.BARE, eachTest = true)
-class LastReleaseIT extends NoRestartScenarios {
-  private final Path authority;
+class LastReleaseIT {
+  private static final String SECURITY = "/components/security";
+  private static final String USERS = SECURITY + "/users";
+  private static final String UNITS = "kafka kafka-controller kafka-connect zookeeper";
+  private static final String COPY = "/var/lib/kafka-connect/orders";
+  private static final String TEXT = "org.apache.kafka.connect.storage.StringConverter";
 
-  LastReleaseIT(Lab lab, @TempDir Path folder) {
-    super(lab, folder);
-    authority = folder.resolve("authority");
+  private final Lab lab;
+  @TempDir private Path folder;
+
+  LastReleaseIT(Lab lab) {
+    this.lab = lab;
   }
 
-  @Override
-  ReleasedVersion release() {
-    return ReleasedVersion.V1_6_0;
+  /** The standby has a worker, a connector with a secret, and a mirror. */
+  @Test
+  void anEncryptedClusterAndItsStandbyContinueWithoutARestartAndFailOver() throws Exception {
+    MirrorSites sites = new MirrorSites(lab, folder);
+    for (HostsYaml site : List.of(sites.prod, sites.standby)) {
+      site.set(SECURITY + "/encryption", "required")
+          .set(USERS + "/admin", "{administrator: true}")
+          .set("/components/kafka/topics/orders", "{partitions: 2}");
+    }
+    sites.prod.set(
+        USERS + "/mirror", "{topics: {orders: [read, describe_configs]}, groups: [orders-*]}");
+    sites
+        .standby
+        .set(
+            MirrorSites.MIRRORS + "/prod",
+            "{from: {inventory: prod.yaml, user: mirror}, topics: [orders], groups: [orders-*]}")
+        .set(
+            ConnectWorkers.SETTINGS + "/connectors/sink",
+            """
+            class: FileStreamSink
+            topics: {orders: [read]}
+            properties: {topics: orders, file: %s, api.key: hunter2, key.converter: %s, value.converter: %s}
+            """
+                .formatted(COPY, TEXT, TEXT));
+    released(sites.prod, "install").expectExit(0);
+    released(sites.standby, "install").expectExit(0);
+    NumberedTopics source = new NumberedTopics(client(sites.prod));
+    NumberedTopics target = new NumberedTopics(client(sites.standby));
+    List<String> before = processes();
+
+    for (HostsYaml site : List.of(sites.prod, sites.standby)) {
+      assertThat(sites.run(site, "install").expectExit(0).changedResources())
+          .noneMatch(resource -> resource.contains("connector"));
+      assertThat(sites.run(site, "install").expectExit(0).changedResources()).isEmpty();
+      sites.run(site, "verify").expectExit(0);
+    }
+
+    assertThat(processes()).isEqualTo(before);
+    source.write("orders", 300, Duration.ZERO);
+    source.commit("orders-far", "orders", 100);
+    lab.asRoot("node2", FaultScenario.waitUntil("[ $(wc -l <" + COPY + ") -ge 300 ]"));
+    sites.run(sites.standby, "failover", "prod", "--yes").expectExit(0);
+    assertThat(target.repeats("orders-far", "orders", 100, 300)).isZero();
   }
 
   @Test
@@ -81,7 +136,7 @@ class LastReleaseIT extends NoRestartScenarios {
     HostsYaml inventory =
         lab.kafka4Inventory()
             .set(SECURITY, "{encryption: both, users: {admin: {administrator: true}}}")
-            .set(SECURITY + "/authority", authority.toString());
+            .set(SECURITY + "/authority", folder.resolve("authority").toString());
     released(inventory, "install").expectExit(0);
     grantWithoutALogin("before").get();
 
@@ -110,5 +165,25 @@ class LastReleaseIT extends NoRestartScenarios {
 
   private static LoadSettings slow(String topic) {
     return new LoadSettings(topic, 3, 20, 100, Duration.ofMinutes(15));
+  }
+
+  /** Runs the release with the inventory in a file that is named after its cluster. */
+  private CommandOutput released(HostsYaml inventory, String... arguments) throws IOException {
+    Path file = folder.resolve(inventory.get("/cluster") + ".yaml");
+    Files.copy(inventory.write(), file, StandardCopyOption.REPLACE_EXISTING);
+    return ReleasedVersion.V1_6_0.run(
+        Stream.concat(Stream.of(arguments), Stream.of("-i", file.toString()))
+            .toArray(String[]::new));
+  }
+
+  /** Returns the settings that the release writes for the administrator. */
+  private Map<String, Object> client(HostsYaml site) throws IOException {
+    Path files = folder.resolve(site.get("/cluster") + "-admin");
+    released(site, "client", "admin", "-o", files.toString()).expectExit(0);
+    return ClientSettings.read(files);
+  }
+
+  private List<String> processes() {
+    return UnitHistory.processes(lab, UNITS, Lab.NODES);
   }
 }

@@ -51,9 +51,9 @@ class OldSourceIT {
   }
 
   @Test
-  void installRepairsTheCopiesOfTheLastReleaseAndTheGroupsFailOver() throws Exception {
+  void installRepairsTheCopiesOfAnOlderReleaseAndTheGroupsFailOver() throws Exception {
     adoptTheSource();
-    installWithTheLastRelease();
+    installWithTheOlderRelease();
     stopBothMirrors();
     repair();
     addATopicBetweenInstalls();
@@ -78,7 +78,7 @@ class OldSourceIT {
     }
   }
 
-  private void installWithTheLastRelease() throws Exception {
+  private void installWithTheOlderRelease() throws Exception {
     String from = "{from: {inventory: " + sites.prod.get("/cluster") + ".yaml}, ";
     ConnectWorkers.add(sites.standby, ConnectWorkers.OLD, sites.standby.hosts())
         .set(
@@ -123,17 +123,16 @@ class OldSourceIT {
     copies.awaitMessages("notes", 510);
   }
 
-  /** MirrorMaker creates this copy, with the source's limit for compressed messages. */
+  /** MirrorMaker creates this copy, which must accept more than the source's limit. */
   private void addATopicBetweenInstalls() throws Exception {
     sites.standby.set(
         "/components/kafka/topics/customers", "{cleanup: compact, accept: [cleanup/compact]}");
     source.create("events-late", OLD_COMPACTED);
     source.writeCompressed("events-late");
-    awaitInTheWorkersLog("RecordTooLargeException");
-    assertThat(copies.setting("events-late", CLEANUP)).isEqualTo("compact");
-    assertThat(sites.inStandby(2, "plan")).contains("events-late max.message.bytes");
-    sites.inStandby(0, "install");
     copies.awaitMessages("events-late", 1);
+    assertThat(copies.setting("events-late", CLEANUP)).isEqualTo("compact");
+    sites.inStandby(0, "install");
+
     assertThat(copies.setting("customers", CLEANUP)).isEqualTo("compact");
     sites.inStandby(0, "verify");
   }

@@ -130,7 +130,7 @@ class InventoryHistoryTest {
     assertThat(history.after(digest(HostsYaml.of(INVENTORY))))
         .containsExactly(
             new Entry(3, digest("/components/kafka/heap", "2g"), 1777899600, "bob@laptop"));
-    assertThat(history.file().content()).isEqualTo(text);
+    assertThat(history.file().content()).isEqualTo(text.replace("format=1", "format=2"));
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
-import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -121,20 +120,6 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
     InstalledMachine machine = new InstalledMachine(facts);
     Version own = machine.startedVersion(UNIT, NAME);
     return own == null ? machine.startedVersion(UNIT, Broker.NAME) : own;
-  }
-
-  /** Checks whether it was last started without {@link MirrorAdminJar}, as by version 1.3.0. */
-  public boolean lacksMirrorAdmin() {
-    return new InstalledMachine(facts).hasStarted(UNIT)
-        && !startedUnitHas(MirrorAdminJar.DIRECTORY);
-  }
-
-  /** Checks whether the unit of its last start has a path or a marker. */
-  public boolean startedUnitHas(String word) {
-    return new InstalledMachine(facts)
-        .lastStart(UNIT)
-        .filter(start -> start.unitFile().contains(word))
-        .isPresent();
   }
 
   /** Checks whether it listened when the facts were read. */

@@ -134,9 +134,7 @@ public final class MirrorConnectors {
     // The default would refuse messages that the topic accepts.
     settings.put("producer.override.max.request.size", Integer.toString(CopyRules.LARGEST_MESSAGE));
     settings.putAll(filters(inventory, workers));
-    if (workers.haveMirrorAdmin()) {
-      settings.putAll(CopyRules.of(inventory).forMirrorAdmin());
-    }
+    settings.putAll(CopyRules.of(inventory).forMirrorAdmin());
     return settings;
   }
 

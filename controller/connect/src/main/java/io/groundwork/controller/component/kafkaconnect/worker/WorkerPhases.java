@@ -101,14 +101,11 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
     }
     ArchiveFile archive = planContext.archive(release.archive().location());
     List<Resource> directories =
-        new ArrayList<>(List.of(new Directory(Worker.SECRETS, "root", NAME, "0750", false)));
-    String libraries = worker.home() + "/libs/*";
-    ServiceUnit unit = unit(worker, process, plugins, agent, libraries);
-    if (getsMirrorAdmin(worker, unit)) {
-      unit = unit(worker, process, plugins, agent, libraries + ":" + MirrorAdminJar.PATH);
-      directories.add(new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false));
-      directories.add(new MirrorAdminJar(MirrorAdminJar.PATH));
-    }
+        List.of(
+            new Directory(Worker.SECRETS, "root", NAME, "0750", false),
+            new Directory(MirrorAdminJar.DIRECTORY, "root", "root", "0755", false),
+            new MirrorAdminJar(MirrorAdminJar.PATH));
+    ServiceUnit unit = unit(worker, process, plugins, agent);
     var levels =
         logging.levelChange(
             all -> new ConnectQuery.SetWorkerLevels(worker.endpoint(), all, Worker.REST_MILLIS));
@@ -121,22 +118,8 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
         .takingOver(worker.facts());
   }
 
-  /**
-   * The jar is worth no restart, so a worker of an earlier release gets it with the next change of
-   * its unit. No worker may be away then: it would return without the jar, and fail its tasks.
-   */
-  private boolean getsMirrorAdmin(Worker worker, ServiceUnit without) {
-    return !worker.lacksMirrorAdmin()
-        || (!worker.startedUnitHas(without.marker())
-            && workers.reachable().size() == workers.all().size());
-  }
-
   private ServiceUnit unit(
-      Worker worker,
-      KafkaProcess process,
-      PluginSet plugins,
-      @Nullable JmxAgent agent,
-      String classPath) {
+      Worker worker, KafkaProcess process, PluginSet plugins, @Nullable JmxAgent agent) {
     ConnectSettings settings = worker.settings();
     List<String> inputs = new ArrayList<>(process.inputs(Worker.PROPERTIES, agent));
     if (worker.login() == Worker.Login.SCRAM) {
@@ -148,6 +131,7 @@ public record WorkerPhases(PlanContext planContext, Workers workers) {
             Stream.concat(Stream.of(plugins.option()), worker.loginOptions().stream()).toList(),
             agent,
             process.withLanguage(worker.facts(), settings.jvmOptions()));
+    String classPath = worker.home() + "/libs/*:" + MirrorAdminJar.PATH;
     arguments.addAll(List.of("-cp", classPath, MAIN, Worker.PROPERTIES));
     LogFile log = LogFile.of(worker.host(), NAME, worker.facts());
     return new JavaUnitBuilder(NAME, NAME)

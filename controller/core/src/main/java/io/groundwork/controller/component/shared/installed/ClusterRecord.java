@@ -37,7 +37,7 @@ public record ClusterRecord(String name, String address, Map<String, List<String
     Map<String, List<String>> marks = new TreeMap<>();
     lines.forEach((key, value) -> {
       if (key.contains(".")) {
-        marks.put(key, List.of(value.split("\t", -1)));
+        marks.put(key, StoredMarks.values(key, value));
       }
     });
     String name = lines.get("name");

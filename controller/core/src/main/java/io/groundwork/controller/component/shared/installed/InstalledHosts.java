@@ -63,7 +63,7 @@ public record InstalledHosts(long serial, List<InstalledHost> hosts) {
       if (parts.length == 2) {
         byHost
             .computeIfAbsent(parts[0], host -> new TreeMap<>())
-            .put(parts[1], value.isEmpty() ? List.of() : List.of(value.split("\t", -1)));
+            .put(parts[1], StoredMarks.values(parts[1], value));
       }
     });
     List<InstalledHost> hosts = new ArrayList<>();

@@ -193,8 +193,7 @@ public record InventoryHistory(List<Entry> entries, Map<String, List<String>> ad
     }
     admitted.forEach((host, texts) ->
         lines.add(ADMITS + host + texts.stream().map("\t"::concat).collect(Collectors.joining())));
-    int format = admitted.isEmpty() ? 1 : 2;
     return File.ofRecord(
-        PATH, RecordKind.text("the inventories that were installed.", format, lines));
+        PATH, RecordKind.INVENTORIES.text("the inventories that were installed.", lines));
   }
 }

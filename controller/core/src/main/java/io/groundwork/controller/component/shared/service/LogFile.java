@@ -5,7 +5,6 @@ import io.groundwork.agent.data.ServerLog;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
-import io.groundwork.agent.resource.files.ReleasedTexts;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
 import io.groundwork.inventory.Host;
@@ -39,7 +38,6 @@ public record LogFile(
   private static final List<String> CONFIGURATIONS =
       List.of("log4j2.yaml", "logback.xml", "log4j.properties");
 
-  private static final Pattern VERBOSE = Pattern.compile("\\b(DEBUG|TRACE)\\b");
   private static final Pattern WRITTEN_SIZE =
       Pattern.compile(
           "(?s)Written by Groundwork.*\\b(" + USUAL_MEGABYTES + "|" + SMALL_MEGABYTES + ")MB");
@@ -108,31 +106,6 @@ public record LogFile(
   /** Returns the names of the loggers that have a level, without the root. */
   public List<String> loggers() {
     return levels.keySet().stream().filter(logger -> !logger.equals(ROOT)).toList();
-  }
-
-  /** Checks whether a logger writes DEBUG or TRACE. */
-  public boolean isVerbose() {
-    return levels.containsValue("DEBUG") || levels.containsValue("TRACE");
-  }
-
-  /** Warns of a process that sends DEBUG or TRACE to the journal, as up to release 1.5.0. */
-  public static void checkJournal(HostCheck check, Host host, Facts facts) {
-    for (String service : LogSettings.on(host).keySet()) {
-      String unit = service + ".service";
-      boolean floods =
-          configurations(service).stream()
-              .flatMap(path -> ServiceStartRecord.text(facts, unit, path).stream())
-              .limit(1)
-              .anyMatch(text ->
-                  text.equals(ReleasedTexts.withoutThreshold(text))
-                      && VERBOSE.matcher(text).find());
-      if (floods && facts.isListening(unit) && of(host, service, facts).isVerbose()) {
-        check.warning(
-            unit + " sends DEBUG or TRACE to the journal until its next start",
-            "syslog keeps these lines without a limit, or drops those of other programs",
-            "After install, run 'groundwork restart --only " + service + "'.");
-      }
-    }
   }
 
   /** Returns the options for the GC log in a feature release of Java; none without that log. */

@@ -9,7 +9,6 @@ import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Takeover;
 import io.groundwork.agent.resource.User;
-import io.groundwork.agent.resource.files.ReleasedTexts;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
@@ -180,24 +179,8 @@ public final class TarballService {
     if (!isPending()) {
       takeover().ifPresent(resources::add);
       resources.addAll(allDirectories());
-      resources.addAll(lackingThreshold(facts::smallText));
     }
     return resources;
-  }
-
-  /**
-   * Returns the logging configuration if a text of it lacks only the console's threshold. That line
-   * is no reason to restart a service, or to refuse its restart; it applies from the next start on.
-   */
-  private List<File> lackingThreshold(Function<String, Optional<String>> textByPath) {
-    return configuration.stream()
-        .filter(each -> !isPending() && LogFile.configurations(name).contains(each.startupFile()))
-        .map(File.class::cast)
-        .filter(file ->
-            textByPath
-                .apply(file.path())
-                .equals(Optional.of(ReleasedTexts.withoutThreshold(file.content()))))
-        .toList();
   }
 
   /** Lets a boot create the directories again where systems and operators clean up. */
@@ -269,7 +252,7 @@ public final class TarballService {
       resources.addAll(allDirectories());
     }
     resources.addAll(configuration);
-    resources.removeAll(lackingThreshold(facts::smallText));
+
     resources.add(unit.unit());
     return resources;
   }
@@ -277,12 +260,9 @@ public final class TarballService {
   /** Returns the running service, after the storage that it needs to start. */
   public List<Resource> start() {
     List<Resource> resources = new ArrayList<>(storage);
-    Stream<File> withoutRestart =
-        Stream.concat(
-            Stream.ofNullable(levels).map(KafkaLogLevels::configuration),
-            lackingThreshold(path -> ServiceStartRecord.text(facts, unit.name(), path)).stream());
-    resources.add(
-        unit.service(withoutRestart.map(File::path).toList()).replacing(facts.hung(unit.name())));
+    List<String> withoutRestart =
+        levels == null ? List.of() : List.of(levels.configuration().path());
+    resources.add(unit.service(withoutRestart).replacing(facts.hung(unit.name())));
     if (isPending()) {
       resources.add(new Takeover.Confirmed(unit.name()));
     }

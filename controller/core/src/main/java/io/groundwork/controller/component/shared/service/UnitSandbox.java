@@ -119,12 +119,7 @@ public final class UnitSandbox {
       Facts facts, String unit, List<String> data, Collection<String> properties) {
     List<String> read = new ArrayList<>(data);
     properties.forEach(value -> PATH.matcher(value).results().forEach(p -> read.add(p.group())));
-    // Up to release 1.5.0, every drop-in cost this option. Its return would restart the service.
-    boolean seesHome =
-        ServiceStartRecord.text(facts, unit, ServiceUnit.path(unit))
-            .filter(text -> !text.contains("\nProtectHome="))
-            .isPresent();
-    if (UnitDropIns.nameHome(facts, unit) || (seesHome && UnitDropIns.exist(facts, unit))) {
+    if (UnitDropIns.nameHome(facts, unit)) {
       read.add("/home");
     }
     boolean linked = parents(data).stream().anyMatch(path -> isLink(facts, path));

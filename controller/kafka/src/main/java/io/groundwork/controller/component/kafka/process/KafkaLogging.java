@@ -6,7 +6,6 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.KafkaLogLevels;
-import io.groundwork.agent.resource.files.ReleasedTexts;
 import io.groundwork.controller.component.Templates;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -63,15 +61,10 @@ public record KafkaLogging(KafkaProcess process, Host host, Facts facts) {
     String started = new InstalledMachine(facts).startedText(unit, file.path()).orElse("");
     Map<String, String> former = levels(started, "");
     Map<String, String> wanted = levels(file.content(), "");
-    // A process without the console's threshold restarts before it logs DEBUG.
-    UnaryOperator<String> form =
-        started.equals(ReleasedTexts.withoutThreshold(started)) && !log().isVerbose()
-            ? ReleasedTexts::withoutThreshold
-            : text -> text;
-    if (former.equals(wanted) || !started.equals(form.apply(text(levels(started, LogFile.ROOT))))) {
+    if (former.equals(wanted) || !started.equals(text(levels(started, LogFile.ROOT)))) {
       return null;
     }
-    File inForce = File.ofRecord(file.path(), form.apply(file.content()));
+    File inForce = File.ofRecord(file.path(), file.content());
     Map<String, String> all = new TreeMap<>(former);
     all.putAll(wanted);
     List<String> edited =

@@ -115,17 +115,6 @@ class UnitSandboxTest {
   }
 
   @Test
-  void aServiceThatRunsWithADropInAndWithoutProtectHomeKeepsItsUnit() {
-    dropIn("Environment=A=/home/a");
-    String started = unit("kafka").content();
-    cluster.facts("node1").file(ServiceStartRecord.path("kafka.service"), started);
-
-    dropIn("LimitNOFILE=200000");
-
-    assertThat(kafka()).doesNotContain("ProtectHome=true");
-  }
-
-  @Test
   void variablesOfTheStartScriptsAreNamedWithoutTheirValues() {
     dropIn("Environment=\"KAFKA_HEAP_OPTS=-Xmx1g\" KAFKA_OPTS=-Dpassword=x JMX_PORT=9999 TZ=UTC");
 
