@@ -4,6 +4,7 @@ import io.groundwork.agent.query.ExecResult;
 import io.groundwork.agent.secret.SecretWords;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
+import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
@@ -12,6 +13,7 @@ import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.report.RunEvent;
+import io.groundwork.controller.session.Session;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.value.Durations;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -117,7 +120,12 @@ public final class ExecCommand extends HostCommand {
     context.hostOutcomes().markChanged(host);
     try {
       var query = new ExecResult.Query(argv, (int) limit().toMillis());
-      var result = context.sessionPool().session(host).ask(query);
+      Session session = context.sessionPool().session(host);
+      UnaryOperator<String> mask = InventorySecrets.mask(context.runInputs().inventory());
+      List<String> words = SecretWords.maskArguments(argv).stream().map(mask).toList();
+      session.announceRun(context.runInputs().historyEntry(words));
+      session.recordChange("a command of exec");
+      var result = session.ask(query);
       return result.orThrow(why -> context.refuse(host, "no result", why, CHECK));
     } catch (SessionException e) {
       throw e.withNextStep(CHECK);

@@ -85,6 +85,14 @@ class ExecCommandTest {
   }
 
   @Test
+  void theHostsRememberTheCommand() {
+    exec("rm", "/etc/motd");
+
+    assertThat(scenario.nodes.values())
+        .allSatisfy(node -> assertThat(node.recordedChanges).containsExactly("a command of exec"));
+  }
+
+  @Test
   void argumentsAreNotReadAsOptionsFilesOrVariables() throws IOException {
     String file = "@" + Files.writeString(logs.resolve("body"), "expanded");
     String[] argv = {"curl", file, "@@a", "-v", "--help", "--", "", "\"a b\"", "${user.home}"};

@@ -3,6 +3,7 @@ package io.groundwork.controller.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Firewall;
 import io.groundwork.agent.resource.KafkaAccounts;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Difference;
@@ -11,9 +12,11 @@ import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.Terminal.Style;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,10 +40,11 @@ class SignedPlanTest {
             .set(
                 "/components/security",
                 "{encryption: required, authority: %s/ca}".formatted(folder));
+    cluster.set("/components/baseline/firewall", "open");
     var _ = cluster.preflight("security");
     Random random = new Random(7);
     Map<String, Resource> before = resources(cluster);
-    int accesses = 0;
+    Set<String> accesses = new HashSet<>();
     for (int round = 0; round < 15; round++) {
       IntStream.range(0, 1 + random.nextInt(6)).forEach(_ -> edit(cluster, random));
       Map<String, Resource> after = resources(cluster);
@@ -53,7 +57,9 @@ class SignedPlanTest {
           boolean isShown = words(difference).allMatch(text::contains);
           assertThat(isShown || !event.changesAccess()).as("%s in%n%s", difference, text).isTrue();
           hidden += isShown ? 0 : 1;
-          accesses += event.changesAccess() ? 1 : 0;
+          if (event.changesAccess()) {
+            accesses.add(difference.what());
+          }
         }
       }
       assertThat(
@@ -62,13 +68,13 @@ class SignedPlanTest {
           .isGreaterThanOrEqualTo(hidden);
       before = after;
     }
-    assertThat(accesses).isGreaterThan(20);
+    assertThat(accesses).hasSizeGreaterThan(20).anyMatch(each -> each.endsWith(".0.0/16"));
   }
 
   private static void edit(PlanContextBuilder cluster, Random random) {
     String user = "/components/security/users/user" + random.nextInt(4);
     int number = 2 + random.nextInt(9);
-    switch (random.nextInt(5)) {
+    switch (random.nextInt(6)) {
       case 0 -> cluster.set(user, "{administrator: true}");
       case 1 ->
           cluster.set(
@@ -77,6 +83,7 @@ class SignedPlanTest {
       case 2 ->
           cluster.set(user, "{login: certificate, topics: {topic%d: [read]}}".formatted(number));
       case 3 -> cluster.set("/components/kafka/heap", number + "g");
+      case 4 -> cluster.set("/components/baseline/clients", "[10.%d.0.0/16]".formatted(number));
       default ->
           cluster.set(
               "/components/kafka/properties/" + PROPERTIES.get(number % PROPERTIES.size()),
@@ -86,7 +93,8 @@ class SignedPlanTest {
 
   private static Map<String, Resource> resources(PlanContextBuilder cluster) {
     return cluster.hosts().stream()
-        .flatMap(host -> cluster.resources("kafka", host).stream())
+        .flatMap(host ->
+            Stream.of("baseline", "kafka").flatMap(name -> cluster.resources(name, host).stream()))
         .collect(Collectors.toMap(Resource::id, each -> each, (first, _) -> first, TreeMap::new));
   }
 
@@ -121,6 +129,8 @@ class SignedPlanTest {
   private static Map<String, String> state(Resource resource) {
     return switch (resource) {
       case File file -> Map.of("content", file.content());
+      case Firewall firewall ->
+          firewall.openings().stream().collect(Collectors.toMap(each -> each, _ -> "open"));
       case KafkaAccounts accounts ->
           Stream.concat(
                   accounts.rights().stream(),

@@ -12,6 +12,7 @@ import io.groundwork.controller.component.kafkaconnect.mirrors.MirrorClusters;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.history.RunLogs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +30,11 @@ class ConsoleComponentsTest {
   private static final Answer UNKNOWN = new Answer.Failure("not simulated", true);
 
   @TempDir Path work;
+  private RunScenario scenario;
 
   private String page(PlanContextBuilder hosts, BiFunction<String, NodeQuery<?>, Answer> answers)
       throws IOException {
-    RunScenario scenario = new RunScenario(hosts);
+    scenario = new RunScenario(hosts);
     scenario.nodes.forEach((host, node) -> node.answers = query -> answers.apply(host, query));
     Path file = work.resolve("cluster.html");
     scenario.run(context ->
@@ -91,6 +93,23 @@ class ConsoleComponentsTest {
         .containsOnlyOnce("★ leader")
         .contains("app-******** 7")
         .doesNotContain("hunter2");
+  }
+
+  @Test
+  void aFileWithoutTheTopicsOfServingBrokersFailsTheCommand() throws IOException {
+    PlanContextBuilder hosts = PlanContextBuilder.threeNodes().brokersHaveRun();
+    hosts
+        .hosts()
+        .forEach(host ->
+            hosts.facts(host).listener(2181, "zookeeper.service").listener(9092, "kafka.service"));
+
+    page(
+        hosts,
+        (_, query) ->
+            query instanceof NodeQuery.Srvr ? new Answer.Text("Mode: follower") : UNKNOWN);
+
+    assertThat(scenario.events(Event.Failed.class)).asString().contains("the page has no topics");
+    assertThat(scenario.exit()).isEqualTo(3);
   }
 
   @Test

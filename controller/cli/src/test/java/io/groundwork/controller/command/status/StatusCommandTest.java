@@ -124,6 +124,44 @@ class StatusCommandTest {
         .containsExactly("may stop now b", "must not stop a: first bring back b");
   }
 
+  /** Returns the keeper's line 'may stop' as status shows it beside other lines. */
+  private StatusLine mayStop(StatusLine... others) {
+    List<StatusLine> shown = new ArrayList<>();
+    keeper.stopGates.add(scenario.gate("keeper", "others suffice", null, false, quorum));
+    scenario.run(context -> {
+      PlanContext hosts = new ClusterReader(context).read(Access.STATUS);
+      ServiceStates services = new ServiceStates(context, hosts, List.of());
+      StoppableHosts stoppable =
+          new StoppableHosts(context, hosts, services, _ -> List.of(), () -> true);
+      shown.add(stoppable.reconciled(stoppable.lines(_ -> true).getFirst(), List.of(others)));
+    });
+    return shown.getFirst();
+  }
+
+  @Test
+  void noMemberMayStopWhileAQuestionToItsClusterHasNoAnswer() {
+    StatusLine line =
+        mayStop(new StatusLine("keeper", null, StatusKind.NO_ANSWER, Level.WARNING, "unknown"));
+
+    assertThat(line.subject() + " " + line.text())
+        .isEqualTo("who may stop unknown until all have answered");
+  }
+
+  @Test
+  void aServiceMayStopButNotItsMachineIfAnotherServiceThereMustNot() {
+    scenario.host("a", "keeper", "other");
+    FakeComponent other = scenario.component("other", "other");
+    other.stopGates.add(
+        scenario.gate(
+            "other",
+            "others suffice",
+            null,
+            false,
+            new AtomicReference<>(new Verdict.NotYet("the last one"))));
+
+    assertThat(mayStop().text()).isEqualTo("a; only this service, and not the machine, on a");
+  }
+
   @Test
   void aClosedGateNeedsAttention() {
     scenario.nodes.get("a").facts.listener(1, "keeper.service");

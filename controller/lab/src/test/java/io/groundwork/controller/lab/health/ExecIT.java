@@ -50,6 +50,10 @@ class ExecIT {
         .assertThat(exec(0, "--", "sh", "-c", print, "sh", "ü $x", "", "@" + inventory, password))
         .contains("node1, node2 · exit 0\n| root\n| [ü $x][][@" + inventory + "][********]\n");
     softly.assertThat(run("history").out()).contains("exec sh -c");
+    softly
+        .assertThat(lab.asRoot("node2", "cat /var/lib/groundwork/runs/*"))
+        .contains("sh -c")
+        .doesNotContain(password);
     try (Stream<Path> logs = Files.list(folder.resolve("groundwork/runs"))) {
       assertThat(Files.readString(logs.findFirst().orElseThrow())).doesNotContain(password);
     }

@@ -20,15 +20,18 @@ import io.groundwork.controller.component.kafka.partitions.SpaceAvailable;
 import io.groundwork.controller.report.Advice;
 import io.groundwork.controller.report.AdviceStep;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The moves of replicas that the inventory needs now, read from the running cluster. Reading
@@ -45,6 +48,7 @@ final class PendingMoves {
   private List<PlannedMove> interrupted = List.of();
   private boolean hasOwnThrottles;
   private Set<String> internal = Set.of();
+  private @Nullable String internalObstacle;
 
   /**
    * What a run may change.
@@ -79,11 +83,13 @@ final class PendingMoves {
         : pending;
   }
 
-  /** The inventory has not asked for these replicas, so what hinders them refuses nothing else. */
+  /**
+   * The inventory has not asked for these replicas, so what hinders them refuses nothing else. The
+   * run fails at its end instead: see {@link #missingReplicas}.
+   */
   private PendingMoves withInternalTopics(
       PlanContext planContext, Map<String, TopicSettings> declared, Reach reach) {
     PendingMoves grown = new PendingMoves(steps, nodeQueries);
-    String obstacle;
     try {
       Map<String, TopicSettings> missing =
           InternalReplicas.missing(planContext, brokers, nodeQueries);
@@ -97,18 +103,25 @@ final class PendingMoves {
       if (grown.refusals.isEmpty()) {
         return grown;
       }
-      obstacle = grown.refusals.getFirst().seen();
+      internalObstacle = grown.refusals.getFirst().seen();
     } catch (UnreadableException e) {
-      obstacle = e.why();
+      internalObstacle = e.why();
     }
-    refusals.add(
-        Finding.warning(
-            null,
-            TopicChecklist.KAFKA_REPLICAS,
-            "Kafka's internal topics cannot get the replicas that they may lack",
-            obstacle,
-            "Remove the cause, then run install again."));
     return this;
+  }
+
+  /** Returns the finding about internal topics whose replicas this run cannot add. */
+  Optional<Finding> missingReplicas(Level level) {
+    return Optional.ofNullable(internalObstacle)
+        .map(why ->
+            new Finding(
+                null,
+                TopicChecklist.KAFKA_REPLICAS,
+                level,
+                "Kafka's internal topics cannot get the replicas that they may lack",
+                why,
+                "Remove the cause, then run install again. To keep fewer replicas, list them in kafka.topics.",
+                false));
   }
 
   private void read(Map<String, TopicSettings> declared, Reach reach) throws UnreadableException {

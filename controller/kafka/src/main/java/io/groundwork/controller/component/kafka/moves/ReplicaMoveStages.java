@@ -18,6 +18,7 @@ import io.groundwork.controller.component.kafka.moves.ReassignmentPlan.PlannedMo
 import io.groundwork.controller.component.kafka.partitions.PartitionMoveSteps;
 import io.groundwork.controller.component.kafka.topics.TopicPhases;
 import io.groundwork.controller.report.Event.Finding;
+import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Event.Outcome;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.StatusKind;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -110,7 +112,9 @@ public final class ReplicaMoveStages implements LiveStages {
       return List.of();
     }
     planned.dropped().forEach(each -> run.note(each.broker().name(), Broker.NAME, each.line()));
-    return planned.refusals();
+    return Stream.concat(
+            planned.refusals().stream(), planned.missingReplicas(Level.WARNING).stream())
+        .toList();
   }
 
   @Override
@@ -151,6 +155,14 @@ public final class ReplicaMoveStages implements LiveStages {
     if (timing == Timing.PREPARATION && planned != null && isLeft(Progress.EMPTIED)) {
       boolean isNeeded = progress != Progress.NONE || !preparations(planned, present).isEmpty();
       return isNeeded ? preparations(read(present), present) : List.of();
+    }
+    if (timing == Timing.FOLLOW_UP
+        && planned != null
+        && planned.missingReplicas(Level.ERROR).isPresent()) {
+      Objects.requireNonNullElse(readIfServing(present), planned)
+          .missingReplicas(Level.ERROR)
+          .ifPresent(run::report);
+      planned = null;
     }
     if (timing != Timing.AFTER_RESTARTS || !mayNeedMovesLater || !isLeft(Progress.ADJUSTED)) {
       return List.of();

@@ -13,6 +13,7 @@ import io.groundwork.controller.fixture.AdvisedEdits;
 import io.groundwork.controller.fixture.FindingText;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import io.groundwork.controller.report.Event.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,7 +95,8 @@ class PendingMovesTest {
     kafka.partition("__consumer_offsets", 500, "0/data/1");
     kafka.disks(400, "2/data/1", "2/data/2");
     assertThat(pending().counts().all()).isEmpty();
-    assertThat(refusals()).singleElement().asString().startsWith("W").contains("internal topics");
+    assertThat(refusals()).isEmpty();
+    assertThat(pending().missingReplicas(Level.ERROR).orElseThrow().why()).contains("no room");
 
     kafka.away.add(2);
     cluster.unreachable("node3");

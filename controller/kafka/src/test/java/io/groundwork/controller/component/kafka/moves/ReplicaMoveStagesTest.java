@@ -234,4 +234,20 @@ class ReplicaMoveStagesTest {
     assertThat(run.begun).singleElement().asString().contains("has left its throttles");
     assertThat(applied).isEmpty();
   }
+
+  @Test
+  void anInstallThatCannotAddReplicasOfInternalTopicsDoesTheRestAndThenFails() {
+    install("node1", "node2", "node3");
+    kafka.partition("__consumer_offsets", 500, "0/data/1");
+    kafka.disks(400, "2/data/1", "2/data/2");
+
+    assertThat(expected()).isEmpty();
+    assertThat(stages.review()).map(Finding::level).containsExactly(Level.WARNING);
+    run.runAll(stages, Timing.FOLLOW_UP);
+
+    assertThat(run.events)
+        .singleElement()
+        .asString()
+        .contains("ERROR", "internal topics", "no room");
+  }
 }
