@@ -14,7 +14,7 @@ public final class NetworkChecklist implements Checklist {
   public static final Check CANONICAL_NAME =
       Check.of(
           "canonical-name",
-          "warning: Groundwork's line in `/etc/hosts` changes `hostname -f`, as those of releases up to 1.3.0 did. `baseline.canonical_name` decides");
+          "warning: Groundwork's line in `/etc/hosts` changes `hostname -f`. `baseline.canonical_name` decides");
   public static final Check CONNECTION =
       Check.of(
           "connection",

@@ -142,7 +142,7 @@ public final class KubeadmChecklist implements Checklist {
   public static final Check RUNTIME_CHANGE =
       Check.of(
               "runtime-change",
-              "another program would run instead of the new runtime; warning: the node has [another runtime than the inventory](docs/reference/kubernetes.md#runtimes-that-groundwork-150-has-left)")
+              "another program would run instead of the new runtime; warning: the node has another runtime than the inventory")
           .acceptableWith("kubeadm");
   public static final Check RUNTIME_DOWNGRADE =
       Check.of(
