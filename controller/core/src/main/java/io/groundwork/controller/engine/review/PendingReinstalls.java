@@ -4,7 +4,6 @@ import io.groundwork.controller.checklist.MemberChecklist;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.shared.installed.HostProgress;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
-import io.groundwork.controller.component.shared.installed.InstalledCluster.Membership;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
@@ -30,9 +29,7 @@ record PendingReinstalls(RunContext context, PlanContext hosts) {
           && progress.mayBeReplaced(hosts.facts(host))
           // A rebuild repairs new systems and other hosts, so only its own old system is refused.
           && (command != ChangingCommand.REBUILD
-              || (target.hosts().contains(host.name()) && awaitsWipe(host, progress)))
-          // Version 1.3.0 kept the entry of a removed host, and a new one may have its address.
-          && cluster.membership(host) != Membership.NO_MEMBER) {
+              || (target.hosts().contains(host.name()) && awaitsWipe(host, progress)))) {
         findings.add(finding(host, progress));
       }
     }

@@ -1,17 +1,14 @@
 package io.groundwork.controller.component.zookeeper;
 
-import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
-import io.groundwork.controller.component.shared.service.LoginPath;
 import io.groundwork.controller.component.shared.service.ProgramDirectory;
 import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.inventory.Host;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,11 +19,6 @@ import java.util.Optional;
  */
 record MemberTarball(Host host, ArchiveFile archive, String directory) {
   private static final String VARIABLES = "/etc/profile.d/zz-groundwork-zookeeper-variables.sh";
-  private static final String LOGIN_PATH = LoginPath.of(ZooKeeper.NAME).path();
-
-  static List<String> pathsToInspect() {
-    return List.of(VARIABLES, LOGIN_PATH);
-  }
 
   static MemberTarball of(PlanContext planContext, Host host) {
     return new MemberTarball(
@@ -52,10 +44,8 @@ record MemberTarball(Host host, ArchiveFile archive, String directory) {
    * Returns the file that shows zkServer.sh the configuration; empty if the tarball lacks the
    * script. The scripts put ZOOCFGDIR on their class path, so they need a logging configuration of
    * their own: with the server's, they would write to its log file and rotate it.
-   *
-   * <p>A member that 1.0.0 or 1.1.0 has installed has only the file for PATH. That is no drift.
    */
-  Optional<File> loginVariables(Facts facts) {
+  Optional<File> loginVariables() {
     String text =
         """
         # Written by Groundwork; its next run undoes what is changed here.
@@ -63,8 +53,7 @@ record MemberTarball(Host host, ArchiveFile archive, String directory) {
         export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:--Dlogback.configurationFile=%1$s/logback.xml -Dlog4j.configuration=file:%1$s/log4j.properties}"
         """
             .formatted("/opt/" + directory + "/current/conf");
-    boolean isOfEarlierRelease = facts.exists(LOGIN_PATH) && !facts.exists(VARIABLES);
-    return isKafkas() || isOfEarlierRelease
+    return isKafkas()
         ? Optional.empty()
         : Optional.of(new File(VARIABLES, text, "root", "root", "0644", false));
   }

@@ -118,7 +118,6 @@ public final class ZooKeeperComponent implements MemberComponent, InstalledValue
         .request(ServerLists.requests())
         .request(ZooKeeperListeners.requests())
         .request(RunningMember.requests())
-        .inspect(MemberTarball.pathsToInspect())
         .request(ZooKeeper.keptFiles(host).requests())
         .inspect(ProgramDirectory.pathsToInspect(ZooKeeper.NAME))
         .inspect(List.of(MyId.path(host), DynamicReconfig.KEPT))

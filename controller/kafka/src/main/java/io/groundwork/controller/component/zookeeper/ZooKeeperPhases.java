@@ -79,7 +79,7 @@ final class ZooKeeperPhases {
   private TarballService service(Member member) {
     List<Resource> completion = new ArrayList<>();
     completion.add(LoginPath.of(tarball(member).directory()));
-    tarball(member).loginVariables(planContext.facts(member.host())).ifPresent(completion::add);
+    tarball(member).loginVariables().ifPresent(completion::add);
     if (mode == MembershipMode.PLAIN && list.isOn(member)) {
       completion.addAll(list.gone());
     }

@@ -38,20 +38,6 @@ class MemberTarballTest {
   }
 
   @Test
-  void aMemberOfAnEarlierReleaseGetsTheLoginVariablesOnlyOnRequest() {
-    String variables = "/etc/profile.d/zz-groundwork-zookeeper-variables.sh";
-    PlanContextBuilder installed = PlanContextBuilder.nodes(3);
-    installed.facts("node1").file("/etc/profile.d/zz-groundwork-zookeeper.sh", "PATH");
-
-    assertThat(installed.resources("zookeeper", "node1"))
-        .noneMatch(each -> each.id().endsWith(variables));
-    assertThat(installed.file(variables, "zookeeper", "node2").content()).contains("ZOOCFGDIR");
-
-    installed.facts("node1").file(variables, "");
-    assertThat(installed.file(variables, "zookeeper", "node1").content()).contains("ZOOCFGDIR");
-  }
-
-  @Test
   void kafka4HasNoZooKeeper() {
     cluster.set("/components/zookeeper/archive", "/dist/kafka_2.13-4.4.0.tgz");
 

@@ -240,7 +240,10 @@ public final class InstalledCluster {
     Map<String, HostProgress> all = new HashMap<>();
     if (hosts.facts().values().stream().anyMatch(ReinstallRecord::hasFormerSystem)) {
       ReinstallRecord round = ReinstallRecord.newest(hosts.facts(), refuse);
-      hosts.inventory().hosts().forEach((name, host) -> all.put(name, round.of(host)));
+      // Version 1.3.0 kept the entry of a removed host, and a new one may have its address.
+      hosts.inventory().hosts().values().stream()
+          .filter(host -> membership(host) != Membership.NO_MEMBER)
+          .forEach(host -> all.put(host.name(), round.of(host)));
     }
     all.values().removeIf(progress -> progress.former() == null);
     return all;
