@@ -1,23 +1,30 @@
 package io.groundwork.inventory;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.HexFormat;
 
 /**
- * The text of a file that a user wrote. The encoding is UTF-8, or UTF-16 or UTF-32 as Windows tools
- * write them.
+ * The text of a file that a user wrote. Every such file is read here. The encoding is UTF-8, or
+ * UTF-16 with a byte order mark. Other bytes are refused, and never replaced.
  *
  * @param text without the byte order mark
  */
 public record TextFile(String text) {
-  private static final char MARK = '\uFEFF';
+  private static final int LARGEST = 16 << 20;
+
+  /** Reads a file of up to 16 MiB. */
+  public static TextFile read(Path file) throws IOException {
+    return read(file, LARGEST);
+  }
 
   /**
    * Reads a file, which may also be a pipe.
@@ -38,38 +45,23 @@ public record TextFile(String text) {
 
   /** Decodes the content of a file. */
   public static TextFile decode(byte[] bytes) throws UnknownEncoding {
-    Charset encoding = encoding(bytes);
-    CharBuffer text = CharBuffer.allocate(bytes.length + 1);
-    boolean failed = encoding.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
-    text.flip();
-    while (text.hasRemaining() && text.charAt(0) == MARK) {
-      text.get();
+    String start = HexFormat.of().formatHex(bytes, 0, Math.min(2, bytes.length));
+    Charset encoding = start.equals("feff") || start.equals("fffe") ? UTF_16 : UTF_8;
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    boolean failed = encoding.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+    String text = decoded.flip().toString().replaceFirst("^\uFEFF+", "");
+    // UTF-32, and UTF-16 without a mark, can be valid in these encodings, but have zero bytes.
+    int zero = text.indexOf(0);
+    if (zero >= 0) {
+      throw new UnknownEncoding(
+          "has a zero byte, as in UTF-32, in UTF-16 without a byte order mark, or in a binary file",
+          text.substring(0, zero));
     }
     if (failed) {
-      throw new UnknownEncoding(encoding, text.toString());
+      String guess = encoding.equals(UTF_8) ? ", but perhaps Windows-1252 (ANSI) or no text" : "";
+      throw new UnknownEncoding("is not valid " + encoding + guess, text);
     }
-    return new TextFile(text.toString());
-  }
-
-  /** Recognizes the encoding by its mark, or by the zero bytes of the first ASCII characters. */
-  private static Charset encoding(byte[] bytes) {
-    byte[] start = Arrays.copyOf(bytes, 4);
-    boolean isLong = bytes.length >= 4;
-    if (isLong && start[0] == 0 && start[1] == 0 && start[3] != 0) {
-      return Charset.forName("UTF-32BE");
-    }
-    if (isLong && start[0] != 0 && start[2] == 0 && start[3] == 0) {
-      return Charset.forName("UTF-32LE");
-    }
-    if ((start[0] == (byte) 0xFE && start[1] == (byte) 0xFF)
-        || (isLong && start[0] == 0 && start[1] != 0 && start[2] == 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    if ((start[0] == (byte) 0xFF && start[1] == (byte) 0xFE)
-        || (isLong && start[0] != 0 && start[1] == 0 && start[3] == 0)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return StandardCharsets.UTF_8;
+    return new TextFile(text);
   }
 
   /** A file exceeds its size limit. */
@@ -83,20 +75,30 @@ public record TextFile(String text) {
     }
   }
 
-  /** A file has bytes that its encoding does not allow. The message does not quote the file. */
+  /**
+   * A file has bytes that its encoding does not allow. The message has the line and the remedy, and
+   * does not quote the file. The caller names the file.
+   */
   public static final class UnknownEncoding extends IOException {
+    public static final String REMEDY = "save the file as UTF-8";
     private static final long serialVersionUID = 1L;
 
+    private final String why;
     private final String readable;
 
-    UnknownEncoding(Charset expected, String readable) {
-      super(
-          "it is not valid "
-              + expected.name()
-              + (expected.equals(StandardCharsets.UTF_8)
-                  ? ", but perhaps Windows-1252 (ANSI) or no text"
-                  : ", although it begins like that"));
+    UnknownEncoding(String what, String readable) {
+      this.why = "line " + (readable + ".").lines().count() + " " + what;
       this.readable = readable;
+    }
+
+    @Override
+    public String getMessage() {
+      return why + "; " + REMEDY;
+    }
+
+    /** Returns the message without the remedy. */
+    public String why() {
+      return why;
     }
 
     /** Returns the text before the first invalid byte. */

@@ -68,8 +68,8 @@ final class InsertedSecrets {
     } catch (InvalidPathException e) {
       why = "this is not a valid path";
     } catch (TextFile.UnknownEncoding e) {
-      why = String.valueOf(e.getMessage());
-      hint = "save the file as UTF-8";
+      why = e.why();
+      hint = TextFile.UnknownEncoding.REMEDY;
     } catch (IOException e) {
       // The exception's message contains the path at most, never the content.
       why = String.valueOf(e.getMessage());

@@ -66,8 +66,8 @@ final class InventoryTree {
     } catch (TextFile.UnknownEncoding e) {
       problems.error(
           SourceLocation.after(e.readable()),
-          "the file cannot be read: " + e.getMessage(),
-          "save the file as UTF-8");
+          "the file cannot be read: " + e.why(),
+          TextFile.UnknownEncoding.REMEDY);
     } catch (NoSuchFileException e) {
       problems.fileError("file not found", "create one with: groundwork init");
     } catch (AccessDeniedException e) {

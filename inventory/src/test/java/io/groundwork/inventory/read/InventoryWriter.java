@@ -45,9 +45,9 @@ final class InventoryWriter {
 
   /** Returns the text in one of the encodings, with one of the line ends. */
   byte[] bytes(String text) {
-    Charset encoding =
-        Charset.forName(pick("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"));
-    return (pick("", "\uFEFF") + text.replace("\n", pick("\n", "\r\n"))).getBytes(encoding);
+    Charset encoding = Charset.forName(pick("UTF-8", "UTF-16LE", "UTF-16BE"));
+    String mark = encoding.name().equals("UTF-8") ? pick("", "\uFEFF") : "\uFEFF";
+    return (mark + text.replace("\n", pick("\n", "\r\n"))).getBytes(encoding);
   }
 
   private Object respell(String key, Object value) {

@@ -221,7 +221,7 @@ class YamlFormsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
   void anInsertedFileLosesItsByteOrderMark(String encoding, @TempDir Path folder)
       throws IOException {
     Files.writeString(folder.resolve("pw"), "\uFEFFpässword\r\n", Charset.forName(encoding));

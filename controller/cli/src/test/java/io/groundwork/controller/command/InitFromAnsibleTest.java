@@ -113,8 +113,16 @@ class InitFromAnsibleTest {
     return hosts(host -> String.join("+", host.roles()));
   }
 
+  @Test
+  void anotherEncodingIsRefusedWithItsLine() throws IOException {
+    Path file = Files.writeString(folder.resolve("ansible"), INI, StandardCharsets.ISO_8859_1);
+
+    assertThat(init(file)).isNotZero();
+    assertThat(said).contains("ansible", "line 1 is not valid UTF-8", "Save the file as UTF-8");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16"})
   void bothFormatsGiveTheSameClusterAlsoAsWindowsSavesThem(String encoding) throws IOException {
     for (String text : List.of(INI, YAML)) {
       Path file =

@@ -5,9 +5,9 @@ import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.Bundle;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.LocalPaths;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -118,8 +118,7 @@ public final class ArchiveLocator {
       Path other = file.resolveSibling(name + "." + kind.algorithm());
       try {
         if (Files.isRegularFile(other) && Files.size(other) <= DigestFile.LONGEST) {
-          String text = Files.readString(other, StandardCharsets.ISO_8859_1);
-          Optional<ExpectedDigest> digest = kind.read(text, name);
+          Optional<ExpectedDigest> digest = kind.read(TextFile.read(other).text(), name);
           if (digest.isPresent()) {
             return digest.get();
           }

@@ -1,8 +1,6 @@
 package io.groundwork.controller.archive;
 
-import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.value.DigestText;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,12 +18,10 @@ final class DigestFile {
   /**
    * Returns the digest of an archive, or empty if the file does not contain it.
    *
-   * @param bytes the content of the file, with one character for each byte
    * @param name the file name of the archive; digests of other files are ignored
    * @param digits the number of hexadecimal digits of the digest
    */
-  static Optional<String> read(String bytes, String name, int digits) {
-    String text = decode(bytes);
+  static Optional<String> read(String text, String name, int digits) {
     return Stream.concat(text.lines(), Stream.of(text))
         .map(DigestText::parse)
         .filter(Objects::nonNull)
@@ -33,13 +29,5 @@ final class DigestFile {
         .map(DigestText::hex)
         .filter(hex -> hex.length() == digits)
         .findFirst();
-  }
-
-  private static String decode(String bytes) {
-    try {
-      return TextFile.decode(bytes.getBytes(StandardCharsets.ISO_8859_1)).text();
-    } catch (TextFile.UnknownEncoding e) {
-      return bytes; // The digits are the same in every encoding with one byte for a character.
-    }
   }
 }

@@ -10,6 +10,7 @@ import io.groundwork.agent.download.SystemAuthorities;
 import io.groundwork.agent.download.WrongDigestException;
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -104,20 +105,34 @@ final class DownloadCache {
   Optional<ExpectedDigest> digestOf(ArchiveUrl url, DigestSource source)
       throws InterruptedException {
     for (ExpectedDigest.Kind kind : KINDS) {
-      Optional<ExpectedDigest> kept = kind.read(attempt(url, () -> kept(url, kind)), url.name());
+      Optional<ExpectedDigest> kept = parse(url, kind, attempt(url, () -> kept(url, kind)));
       if (kept.isPresent()) {
         return kept;
       }
     }
     for (ExpectedDigest.Kind kind : KINDS) {
       String text = source.text(url.withExtension(kind.algorithm()));
-      Optional<ExpectedDigest> digest = kind.read(text, url.name());
+      Optional<ExpectedDigest> digest = parse(url, kind, text);
       if (digest.isPresent()) {
         Path _ = attempt(url, () -> keep(url, kind, text));
         return digest;
       }
     }
     return Optional.empty();
+  }
+
+  /** Reads a downloaded digest file, which has one character for each byte. */
+  private static Optional<ExpectedDigest> parse(
+      ArchiveUrl url, ExpectedDigest.Kind kind, String bytes) {
+    try {
+      return kind.read(
+          TextFile.decode(bytes.getBytes(StandardCharsets.ISO_8859_1)).text(), url.name());
+    } catch (TextFile.UnknownEncoding e) {
+      throw new InvalidInputException(
+          url.withExtension(kind.algorithm()).toString(),
+          e.why(),
+          "Set the archive's sha512 in the inventory, or publish the file as UTF-8.");
+    }
   }
 
   /**

@@ -4,8 +4,8 @@ import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.kubernetes.ImageNames;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,20 +114,21 @@ public final class ManifestText {
 
   /** Returns the text of one file. */
   public static String text(ArchiveSpec spec, Path file) throws IOException {
-    String text =
-        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+    String text;
+    try {
+      text = TextFile.read(file, LONGEST).text();
+    } catch (TextFile.UnknownEncoding e) {
+      throw new InvalidInputException(
+          spec.shown(),
+          name(file) + ": " + e.why(),
+          "Save the file as UTF-8, or unpack it. List a chart as chart, not as file.");
+    }
     String start = text.stripLeading();
     if (start.startsWith("<") && !start.startsWith("<<")) {
       throw new InvalidInputException(
           spec.shown(),
           name(file) + " is HTML, not a manifest",
           "Download the raw file, and not the page that shows it.");
-    }
-    if (text.indexOf(0) >= 0) {
-      throw new InvalidInputException(
-          spec.shown(),
-          name(file) + " is not a text in UTF-8",
-          "Convert or unpack it. List a chart as chart, not as file.");
     }
     if (name(file).toLowerCase(Locale.ROOT).matches("kustomization\\.ya?ml")) {
       throw new InvalidInputException(

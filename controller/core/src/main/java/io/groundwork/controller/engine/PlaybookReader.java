@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine;
 
+import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.engine.Playbook.Play;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problem.Severity;
@@ -89,7 +90,7 @@ public final class PlaybookReader {
       // SnakeYAML throws the latter on some invalid escapes.
       problem("invalid YAML: " + e.getMessage(), end, null);
     } catch (IOException e) {
-      problem("cannot be read: " + e, null, null);
+      problem("cannot be read: " + ResourceErrors.describe(e), null, null);
     }
     if (!problems.isEmpty()) {
       throw new PlaybookException(problems);

@@ -4,6 +4,7 @@ import com.hierynomus.sshj.userauth.fido.SecurityKeyPrivateKey;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Secret;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class PrivateKeys {
     Path file = attempt.file();
     Passphrase passphrase = new Passphrase(attempt.passphrase());
     try {
-      String text = Files.readString(file);
+      String text = TextFile.read(file).text();
       BaseFileKeyProvider provider =
           text.contains("BEGIN OPENSSH PRIVATE KEY")
               ? new OpenSSHKeyV1KeyFile()

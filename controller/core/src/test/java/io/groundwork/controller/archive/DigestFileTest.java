@@ -1,14 +1,8 @@
 package io.groundwork.controller.archive;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.nio.charset.Charset;
-import java.util.List;
 import java.util.Locale;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -56,11 +50,8 @@ class DigestFileTest {
         "\r\nAlgorithm : SHA512\r\nHash      : %S\r\nPath      : C:\\dist\\%s\r\n",
         "Algorithm Hash Path\r\n--------- ---- ----\r\nSHA512    %S    C:\\dist\\%s\r\n"
       })
-  void readsWhatOtherToolsWriteInAnyEncoding(String format) {
-    for (Charset encoding : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-      byte[] bytes = ("\uFEFF" + format.formatted(HEX, NAME)).getBytes(encoding);
-      assertThat(DigestFile.read(new String(bytes, ISO_8859_1), NAME, 128)).hasValue(HEX);
-    }
+  void readsWhatOtherToolsWrite(String format) {
+    assertThat(DigestFile.read(format.formatted(HEX, NAME), NAME, 128)).hasValue(HEX);
   }
 
   @Test

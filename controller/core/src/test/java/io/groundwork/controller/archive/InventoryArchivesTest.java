@@ -175,6 +175,19 @@ class InventoryArchivesTest {
   }
 
   @Test
+  void aDigestFileIsReadInUtf16AndRefusedInAnotherEncoding() throws Exception {
+    String digest = SampleTarball.sha512(write("kafka.tgz", SampleTarball.kafka()));
+    String text = digest + "\r\nCertUtil: ausgeführt.\r\n";
+    Files.writeString(base.resolve("kafka.tgz.sha512"), text, StandardCharsets.ISO_8859_1);
+    assertThat(failure(kafka("kafka.tgz", null, null)).why())
+        .contains("kafka.tgz.sha512", "line 2", "save the file as UTF-8");
+
+    Files.writeString(base.resolve("kafka.tgz.sha512"), text, StandardCharsets.UTF_16);
+    ArchiveFile file = archives.resolve(List.of(kafka("kafka.tgz", null, null))).get("kafka.tgz");
+    assertThat(file.digest()).isEqualTo(digest);
+  }
+
+  @Test
   void anArchiveWithoutDigestIsRejected() throws IOException {
     var _ = write("kafka.tgz", SampleTarball.kafka());
     Event.Failed failure = failure(kafka("kafka.tgz", null, null));

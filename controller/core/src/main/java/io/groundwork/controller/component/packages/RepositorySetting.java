@@ -3,9 +3,9 @@ package io.groundwork.controller.component.packages;
 import io.groundwork.agent.resource.Repository;
 import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.Setting;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record RepositorySetting(
       String keys =
           key == null
               ? ""
-              : Repository.isKeyUrl(key) ? key : Files.readString(path(key, inventory));
+              : Repository.isKeyUrl(key) ? key : TextFile.read(path(key, inventory)).text();
       return new Repository(name, url, keys, suites, components);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read key " + key + " of repository " + name, e);

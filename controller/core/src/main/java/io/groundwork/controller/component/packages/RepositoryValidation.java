@@ -5,8 +5,8 @@ import io.groundwork.controller.checklist.MachineChecklist;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Problems;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -144,12 +144,12 @@ public final class RepositoryValidation {
 
   private static @Nullable String wrongKey(String key, Path inventory) {
     try {
-      String text = Files.readString(RepositorySetting.path(key, inventory));
+      String text = TextFile.read(RepositorySetting.path(key, inventory)).text();
       return text.contains(Repository.ARMOR) ? null : "is not an ASCII-armored public key";
     } catch (InvalidPathException e) {
       return "is not a valid path: " + e.getReason();
-    } catch (java.nio.charset.CharacterCodingException e) {
-      return "is not an ASCII-armored public key";
+    } catch (TextFile.UnknownEncoding e) {
+      return "is not an ASCII-armored public key: " + e.getMessage();
     } catch (IOException e) {
       return "cannot be read: " + e.getMessage();
     }

@@ -18,8 +18,6 @@ import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,10 +101,13 @@ final class PlaybookFiles {
       if (Files.size(file) > LARGEST) {
         return new LocalText("", file + " is larger than 1 MiB; pack it into a tar.gz as archive");
       }
-      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-      return new LocalText(StandardCharsets.UTF_8.newDecoder().decode(bytes).toString(), "");
-    } catch (CharacterCodingException e) {
-      return new LocalText("", file + " is not a text in UTF-8; pack it into a tar.gz as archive");
+      byte[] bytes = Files.readAllBytes(file);
+      // The hosts get a file in UTF-8 byte for byte, and so with its mark.
+      String mark = new String(bytes, StandardCharsets.UTF_8).startsWith("\uFEFF") ? "\uFEFF" : "";
+      return new LocalText(mark + TextFile.decode(bytes).text(), "");
+    } catch (TextFile.UnknownEncoding e) {
+      return new LocalText(
+          "", file + ": " + e.getMessage() + ", or pack it into a tar.gz as archive");
     } catch (IOException e) {
       return new LocalText("", file + " cannot be read: " + e.getMessage());
     }
@@ -154,8 +155,8 @@ final class PlaybookFiles {
     } catch (TextFile.UnknownEncoding e) {
       problems.error(
           SourceLocation.after(e.readable()),
-          "the playbook cannot be read: " + e.getMessage(),
-          "save the file as UTF-8");
+          "the playbook cannot be read: " + e.why(),
+          TextFile.UnknownEncoding.REMEDY);
     } catch (IOException e) {
       problems.fileError("the playbook cannot be read: " + e.getMessage(), null);
     }

@@ -92,7 +92,9 @@ class RepositoryValidationTest {
         .hasSize(1)
         .allMatch(t -> t.startsWith("repository own: key missing.asc cannot be read"));
     assertThat(problems(repository("name: own, url: 'file:///srv/repo', key: binary.gpg")))
-        .containsExactly("repository own: key binary.gpg is not an ASCII-armored public key");
+        .singleElement()
+        .asString()
+        .startsWith("repository own: key binary.gpg is not an ASCII-armored public key: line 1");
   }
 
   @Test

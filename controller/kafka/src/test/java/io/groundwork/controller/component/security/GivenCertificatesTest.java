@@ -121,7 +121,7 @@ class GivenCertificatesTest {
           EC  | openssl ecparam -name prime256v1; openssl ec -in node1.key
           EC  | openssl ec -aes128 -passout file:word -in node1.key
           EC  | openssl pkcs8 -topk8 -v2 aes128 -v2prf hmacWithSHA512 -passout file:word -in node1.key
-          EC  | printf 'Bag Attributes\\n  friendlyName: \\xe4\\n'; sed 's/$/\\r/' <(openssl ec -in node1.key)
+          EC  | printf 'Bag Attributes\\n  friendlyName: \\xc3\\xa4\\n'; sed 's/$/\\r/' <(openssl ec -in node1.key)
           EC  | printf '\\xef\\xbb\\xbf'; sed 's/^/  /' node1.key
           """)
   void keysAreReadInTheirUsualForms(String algorithm, String convert) throws Exception {

@@ -164,7 +164,7 @@ record ProgramValidation(Inventory inventory, SettingProblems problems) {
           ? new Violation(file + " is empty", "fill it, or remove it from files")
           : null;
     } catch (UncheckedIOException e) {
-      return new Violation(file + " is missing, or no text below 1 MiB", "correct its path");
+      return new Violation(String.valueOf(e.getMessage()), "correct the file or its path");
     }
   }
 }

@@ -64,7 +64,7 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
     try {
       return ControlPlaneServer.read(inventory, file);
     } catch (UncheckedIOException | InvalidPathException e) {
-      throw new IllegalArgumentException(file + " is missing, or no text below 1 MiB", e);
+      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 

@@ -3,9 +3,9 @@ package io.groundwork.controller.component.kubernetesstorage;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.LocalPaths;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class ManifestClasses {
     try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
       for (Path each : files.filter(Files::isRegularFile).toList()) {
         // Some add-ons keep the class in a ConfigMap, so the text is searched.
-        String text = Files.readString(each, StandardCharsets.ISO_8859_1);
+        String text = TextFile.read(each).text();
         if (text.contains("StorageClass") && name.matcher(text).find()) {
           return true;
         }

@@ -5,7 +5,6 @@ import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.tree.InputLimit;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -135,17 +134,13 @@ public final class AnsibleInventory {
 
   private static String text(Path file) {
     try {
-      String text;
-      try {
-        text = TextFile.read(file, InputLimit.BYTES.most()).text();
-      } catch (TextFile.UnknownEncoding e) {
-        // Ansible accepts any encoding in comments, and names are ASCII.
-        text = Files.readString(file, StandardCharsets.ISO_8859_1);
-      }
+      String text = TextFile.read(file, InputLimit.BYTES.most()).text();
       if (text.startsWith("$ANSIBLE_VAULT")) {
         throw notStatic(file, "it is encrypted with Ansible Vault");
       }
       return text.replace('\u00a0', ' ');
+    } catch (TextFile.UnknownEncoding e) {
+      throw new InvalidInputException(file.toString(), e.why(), "Save the file as UTF-8.");
     } catch (IOException e) {
       String why = Files.exists(file) ? "it cannot be read: " + e : "there is no such file";
       throw new InvalidInputException(file.toString(), why, "Check the path and its permissions.");

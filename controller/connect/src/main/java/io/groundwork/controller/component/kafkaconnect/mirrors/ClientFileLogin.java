@@ -1,11 +1,12 @@
 package io.groundwork.controller.component.kafkaconnect.mirrors;
 
+import io.groundwork.controller.component.security.pki.PemFile;
+import io.groundwork.inventory.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,14 @@ final class ClientFileLogin {
   /** Returns the bytes of a file, by its path as written. */
   interface Reader {
     byte[] read(String path) throws IOException;
+
+    default String text(String path) throws IOException {
+      try {
+        return TextFile.decode(read(path)).text();
+      } catch (TextFile.UnknownEncoding e) {
+        throw new IOException(path + ": " + e.getMessage(), e);
+      }
+    }
   }
 
   private final Map<String, String> settings = new TreeMap<>();
@@ -43,10 +52,10 @@ final class ClientFileLogin {
    *
    * @throws IOException if a store cannot be read; the message holds no secret
    */
-  static Map<String, String> of(byte[] text, Reader files) throws IOException {
+  static Map<String, String> of(String file, Reader files) throws IOException {
     Properties properties = new Properties();
     try {
-      properties.load(new ByteArrayInputStream(text));
+      properties.load(new StringReader(files.text(file)));
     } catch (IllegalArgumentException e) {
       throw new IOException("it is no properties file: " + e.getMessage(), e);
     }
@@ -67,10 +76,7 @@ final class ClientFileLogin {
     String type = Objects.requireNonNullElse(settings.put(store + ".type", "PEM"), "JKS");
     String password = settings.remove(store + ".password");
     boolean hasKey = store.equals("ssl.keystore");
-    String pem =
-        type.equalsIgnoreCase("PEM")
-            ? new String(files.read(path), StandardCharsets.US_ASCII)
-            : convert(path, password, hasKey);
+    String pem = type.equalsIgnoreCase("PEM") ? files.text(path) : convert(path, password, hasKey);
     settings.put(
         hasKey ? "ssl.keystore.certificate.chain" : "ssl.truststore.certificates",
         blocks(pem, "CERTIFICATE", path));
@@ -103,15 +109,16 @@ final class ClientFileLogin {
       StringBuilder pem = new StringBuilder();
       for (String alias : new TreeSet<>(Collections.list(store.aliases()))) {
         if (!hasKey && store.getCertificate(alias) != null) {
-          pem.append(block("CERTIFICATE", store.getCertificate(alias).getEncoded()));
+          pem.append(PemFile.block("CERTIFICATE", store.getCertificate(alias).getEncoded()));
         } else if (hasKey
             && store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)
             && pem.isEmpty()) {
           String secret =
               keyPassword == null ? Objects.requireNonNullElse(password, "") : keyPassword;
-          pem.append(block("PRIVATE KEY", store.getKey(alias, secret.toCharArray()).getEncoded()));
+          pem.append(
+              PemFile.block("PRIVATE KEY", store.getKey(alias, secret.toCharArray()).getEncoded()));
           for (var certificate : store.getCertificateChain(alias)) {
-            pem.append(block("CERTIFICATE", certificate.getEncoded()));
+            pem.append(PemFile.block("CERTIFICATE", certificate.getEncoded()));
           }
         }
       }
@@ -119,10 +126,5 @@ final class ClientFileLogin {
     } catch (GeneralSecurityException | IOException e) {
       throw new IOException(path + " is no JKS or PKCS12 store, or has another password", e);
     }
-  }
-
-  private static String block(String kind, byte[] bytes) {
-    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-    return "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n";
   }
 }

@@ -79,7 +79,7 @@ final class SourceLogin {
         path ->
             Objects.requireNonNull(files.get(Path.of(path).getFileName().toString()))
                 .getBytes(StandardCharsets.UTF_8);
-    return ClientFileLogin.of(reader.read("client.properties"), reader);
+    return ClientFileLogin.of("client.properties", reader);
   }
 
   /** Paths in the file are relative to its directory. */
@@ -99,7 +99,7 @@ final class SourceLogin {
     Path file = mirror.path(client);
     try {
       return ClientFileLogin.of(
-          read(file, opened), path -> read(file.resolveSibling(path), opened));
+          String.valueOf(file.getFileName()), path -> read(file.resolveSibling(path), opened));
     } catch (InvalidPathException e) {
       throw new IOException(file + " names no valid path: " + e.getReason(), e);
     }

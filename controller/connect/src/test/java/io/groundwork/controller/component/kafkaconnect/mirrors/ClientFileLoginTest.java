@@ -44,7 +44,9 @@ class ClientFileLoginTest {
   }
 
   private static Map<String, String> read(String properties, byte[] store) throws IOException {
-    return ClientFileLogin.of(properties.getBytes(StandardCharsets.UTF_8), path -> store);
+    return ClientFileLogin.of(
+        "client",
+        path -> path.equals("client") ? properties.getBytes(StandardCharsets.UTF_8) : store);
   }
 
   private static byte[] decode(String block) {

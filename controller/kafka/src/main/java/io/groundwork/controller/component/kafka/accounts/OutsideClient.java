@@ -2,6 +2,7 @@ package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.handler.ProviderHttp;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientLogin;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
@@ -18,8 +19,8 @@ import io.groundwork.controller.component.shared.setting.SettingProblems.Violati
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ final class OutsideClient {
       return NO_SECRET;
     }
     try {
-      String secret = Files.readString(file).replace("\uFEFF", "").strip();
+      String secret = TextFile.read(file).text().strip();
       if (secret.isEmpty() || secret.chars().anyMatch(Character::isISOControl)) {
         throw new InvalidInputException(
             "--secret-file",
@@ -137,7 +138,9 @@ final class OutsideClient {
       return secret;
     } catch (IOException e) {
       throw new InvalidInputException(
-          "--secret-file", file + " cannot be read: " + e, "Save it as UTF-8.");
+          "--secret-file",
+          file + " cannot be read: " + ResourceErrors.describe(e),
+          "Correct the file or its path.");
     }
   }
 

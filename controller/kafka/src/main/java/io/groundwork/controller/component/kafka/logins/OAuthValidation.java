@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.logins;
 
 import io.groundwork.controller.component.security.OAuthSettings;
+import io.groundwork.controller.component.security.pki.UnusableFileException;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -44,7 +45,9 @@ final class OAuthValidation {
     } catch (IOException | InvalidPathException e) {
       return new Violation(
           "oauth.authority cannot be used: " + e.getMessage(),
-          "name the file with the certificate of the provider's CA");
+          e instanceof UnusableFileException file
+              ? file.hint()
+              : "name the file with the certificate of the provider's CA");
     }
     if (ENTRA.matcher(oauth.issuer()).matches() && oauth.tokenIssuer() == null && client == null) {
       return Violation.warning(

@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.security.pki;
 
-import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -82,12 +81,7 @@ record PasswordFile(@Nullable Path path) {
     if (path == null || !Files.exists(path)) {
       return "";
     }
-    try {
-      return TextFile.decode(PemFile.bytes(path)).text().lines().findFirst().orElse("");
-    } catch (TextFile.UnknownEncoding e) {
-      throw new UnusableFileException(
-          path, "cannot be read: " + e.getMessage(), "save it as UTF-8");
-    }
+    return PemFile.text(path, PemFile.bytes(path)).lines().findFirst().orElse("");
   }
 
   /** Returns what decrypts PBES2 with PBKDF2, and the older schemes of PKCS #12. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * The blocks of a PEM file. Text between them, such as bag attributes, is ignored. So are the line
- * ends and encodings of Windows, indentation, and a missing line break between two blocks.
+ * ends of Windows, indentation, and a missing line break between two blocks.
  *
  * @param text the whole file
  * @param isPlain whether other programs find the same blocks in it
@@ -34,16 +34,12 @@ public record PemFile(String text, List<Block> blocks, boolean isPlain) {
    */
   record Block(String type, String text) {}
 
-  /** Reads a file; it has no blocks if it is in another format. */
+  /** Reads a file; it has no blocks if it is in DER, or is another text. */
   public static PemFile read(Path file) throws UnusableFileException {
     byte[] bytes = bytes(file);
-    String text;
-    try {
-      text = TextFile.decode(bytes).text();
-    } catch (TextFile.UnknownEncoding e) {
-      // Only the text between the blocks can depend on the encoding.
-      text = new String(bytes, StandardCharsets.ISO_8859_1);
-    }
+    // A certificate in DER begins with the tag of a sequence and a length of several bytes.
+    boolean isDer = bytes.length > 1 && bytes[0] == 0x30 && bytes[1] < 0;
+    String text = isDer ? "" : text(file, bytes);
     boolean isPlain = text.equals(new String(bytes, StandardCharsets.UTF_8));
     List<Block> blocks = new ArrayList<>();
     Matcher begin = BEGIN.matcher(text);
@@ -62,6 +58,15 @@ public record PemFile(String text, List<Block> blocks, boolean isPlain) {
               block.lines().map(String::strip).collect(Collectors.joining("\n", "", "\n"))));
     }
     return new PemFile(text, List.copyOf(blocks), isPlain);
+  }
+
+  static String text(Path file, byte[] bytes) throws UnusableFileException {
+    try {
+      return TextFile.decode(bytes).text();
+    } catch (TextFile.UnknownEncoding e) {
+      throw new UnusableFileException(
+          file, "cannot be read: " + e.why(), TextFile.UnknownEncoding.REMEDY);
+    }
   }
 
   /** Returns the content of a file in any format. */

@@ -54,8 +54,10 @@ public record ControlPlaneServer(String setting, String section, ServerSettings 
   public static String read(Inventory inventory, String file) {
     try {
       return TextFile.read(localPath(inventory, file), 1 << 20).text();
+    } catch (TextFile.UnknownEncoding e) {
+      throw new UncheckedIOException(file + ": " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(file + " is missing, or no text below 1 MiB", e);
     }
   }
 

@@ -2,11 +2,12 @@ package io.groundwork.controller.component.kubeadm.node;
 
 import io.groundwork.agent.download.BasicLogin;
 import io.groundwork.agent.query.SourceQuery.RegistryServer;
+import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +60,9 @@ public record Registries(Inventory inventory, Host host) {
   public String authority(RegistrySettings settings) {
     Path file = settings.authorityFile(inventory).orElse(null);
     try {
-      return file == null ? "" : Files.readString(file);
+      return file == null ? "" : TextFile.read(file).text();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + " as text", e);
+      throw new UncheckedIOException("cannot read " + file + ": " + ResourceErrors.describe(e), e);
     }
   }
 }
