@@ -100,15 +100,15 @@ public final class TokenLogins {
   }
 
   private static String claims(LoginQuery.ForgedTokens query) throws IOException {
-    Map<String, String> texts = new HashMap<>();
-    texts.put("sub", "groundwork-forged");
-    texts.put(query.claim(), "groundwork-forged");
-    texts.put("iss", query.issuer());
-    texts.put("aud", query.audience());
     long now = Instant.now().getEpochSecond();
-    String times = "{\"iat\":" + now + ",\"exp\":" + (now + FORGED_SECONDS) + ",";
-    return encoded(
-        (times + new String(JsonValue.write(texts), UTF_8).substring(1)).getBytes(UTF_8));
+    Map<String, Object> claims = new HashMap<>();
+    claims.put("sub", "groundwork-forged");
+    claims.put(query.claim(), "groundwork-forged");
+    claims.put("iss", query.issuer());
+    claims.put("aud", query.audience());
+    claims.put("iat", now);
+    claims.put("exp", now + FORGED_SECONDS);
+    return encoded(JsonValue.write(claims));
   }
 
   private static String signed(String content) throws GeneralSecurityException {

@@ -2,6 +2,7 @@ package io.groundwork.controller.report.console;
 
 import io.groundwork.agent.query.KafkaUsage.GroupUsage;
 import io.groundwork.agent.query.KafkaUsage.TopicLag;
+import io.groundwork.controller.report.JsonTree;
 import io.groundwork.controller.report.console.UsageHistory.LagSample;
 import io.groundwork.controller.report.console.UsageHistory.LagTrend;
 import java.util.ArrayList;
@@ -77,6 +78,6 @@ public record GroupRow(
           });
       topics.add(List.of(topic.topic(), rows));
     }
-    return JsonArrays.of(topics);
+    return JsonTree.text(topics);
   }
 }

@@ -5,6 +5,7 @@ import io.groundwork.agent.query.KafkaUsage.TopicLimits;
 import io.groundwork.agent.query.KafkaUsage.TopicUsage;
 import io.groundwork.agent.query.TopicState;
 import io.groundwork.controller.report.Format;
+import io.groundwork.controller.report.JsonTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -208,7 +209,7 @@ public record TopicRow(TopicUsage topic, @Nullable Double rate, Set<Integer> liv
               List.of(condition.rank(), condition.style, condition.words),
               cells));
     }
-    return JsonArrays.of(rows);
+    return JsonTree.text(rows);
   }
 
   private String replica(TopicState.Partition state, int broker) {

@@ -4,6 +4,7 @@ import io.groundwork.agent.query.KafkaUsage;
 import io.groundwork.agent.query.KafkaUsage.GroupUsage;
 import io.groundwork.agent.query.KafkaUsage.TopicUsage;
 import io.groundwork.agent.query.TopicState;
+import io.groundwork.controller.report.JsonTree;
 import io.groundwork.controller.report.console.MachineCard.Presence;
 import io.groundwork.controller.report.console.MachineCard.ProcessRow;
 import io.groundwork.controller.report.console.TopicRow.PartitionCondition;
@@ -116,7 +117,7 @@ public final class UsageTables {
 
   /** Returns the columns of the grids for the page's script: id and host of each broker. */
   public String brokers() {
-    return JsonArrays.of(
+    return JsonTree.text(
         brokers.entrySet().stream().map(each -> List.of(each.getKey(), each.getValue())).toList());
   }
 

@@ -8,20 +8,16 @@ import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.pki.Certificates;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.controller.report.JsonTree;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.LocalPaths;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * The OAuth provider of an inventory, and what it publishes.
@@ -30,7 +26,6 @@ import tools.jackson.core.json.JsonFactory;
  */
 public record OAuthProvider(OAuthSettings settings, Path base) {
   private static final int HTTP_MILLIS = 8000;
-  private static final JsonFactory JSON = new JsonFactory();
 
   /** Reads the provider's documents, from a node or from this machine. */
   public interface DocumentReader {
@@ -76,7 +71,7 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
    */
   String findKeys(ProviderTrust trust, DocumentReader reader) throws IOException {
     String address = announced("jwks_uri", trust, reader);
-    if (!members(address, trust, reader).containsKey("kty")) {
+    if (!(members(address, trust, reader).get("keys") instanceof List<?> keys) || keys.isEmpty()) {
       throw new IOException(address + " lists no key");
     }
     return address;
@@ -99,7 +94,7 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
   String tokenIssuer(ProviderTrust trust, DocumentReader reader) throws IOException {
     String given = settings.tokenIssuer();
     return given == null
-        ? members(discovery(), trust, reader).getOrDefault("access_token_issuer", settings.issuer())
+        ? text(members(discovery(), trust, reader), "access_token_issuer", settings.issuer())
         : given;
   }
 
@@ -111,12 +106,12 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
       throws IOException {
     String issuer = settings.issuer();
     String discovery = discovery();
-    Map<String, String> members = members(discovery, trust, reader);
+    Map<?, ?> members = members(discovery, trust, reader);
     if (!issuer.equals(members.get("issuer"))) {
       throw new IOException(
-          discovery + " names the issuer " + members.getOrDefault("issuer", "of nothing"));
+          discovery + " names the issuer " + text(members, "issuer", "of nothing"));
     }
-    String address = members.getOrDefault(name, "");
+    String address = text(members, name, "");
     if (!address.startsWith("https://")
         && !(address.startsWith("http://") && issuer.startsWith("http://"))) {
       throw new IOException(discovery + " names no https address as " + name);
@@ -124,23 +119,19 @@ public record OAuthProvider(OAuthSettings settings, Path base) {
     return address;
   }
 
-  /** Returns the texts of a JSON document by name. Those at its top hide those further in. */
-  private static Map<String, String> members(String url, ProviderTrust trust, DocumentReader reader)
+  private static String text(Map<?, ?> members, String name, String missing) {
+    return members.get(name) instanceof String text ? text : missing;
+  }
+
+  /** Returns the members of a JSON document by name. */
+  private static Map<?, ?> members(String url, ProviderTrust trust, DocumentReader reader)
       throws IOException {
     LoginQuery.Document query = new LoginQuery.Document(url, trust, HTTP_MILLIS);
     Answer.Text document = QueryResult.of(query, reader.read(query)).orThrow();
-    Map<String, String> members = new HashMap<>();
-    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), document.text())) {
-      while (json.nextToken() != null) {
-        boolean isAtTop = json.streamReadContext().getNestingDepth() == 1;
-        if (json.hasToken(JsonToken.VALUE_STRING)
-            && (isAtTop || !members.containsKey(json.currentName()))) {
-          members.put(json.currentName(), json.getString());
-        }
-      }
-    } catch (JacksonException e) {
+    try {
+      return JsonTree.object(document.text()) instanceof Map<?, ?> members ? members : Map.of();
+    } catch (IOException e) {
       throw new IOException(url + " does not answer in JSON", e);
     }
-    return members;
   }
 }
