@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -18,11 +17,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * The certificate authorities that downloads trust: Java's own, the system's, and those that the
@@ -53,7 +48,10 @@ public record SystemAuthorities(
   /** Returns a factory for connections that trust these authorities. */
   SSLSocketFactory socketFactory() throws IOException {
     try {
-      Set<Certificate> authorities = new LinkedHashSet<>(withJava ? ofJava() : List.of());
+      Set<Certificate> authorities = new LinkedHashSet<>();
+      if (withJava) {
+        authorities.addAll(List.of(TrustStores.manager(null).getAcceptedIssuers()));
+      }
       for (Path file : files()) {
         authorities.addAll(parse(Files.readString(file, StandardCharsets.ISO_8859_1)));
       }
@@ -62,35 +60,10 @@ public record SystemAuthorities(
         throw new HttpRequests.Refused(
             "no CA certificates are installed; install the package ca-certificates");
       }
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (Certificate authority : authorities) {
-        store.setCertificateEntry("authority-" + store.size(), authority);
-      }
-      TrustManagerFactory trust = trustFactory();
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context.getSocketFactory();
+      return TrustStores.sockets(TrustStores.of(authorities));
     } catch (GeneralSecurityException e) {
       throw new HttpRequests.Refused("the CA certificates cannot be loaded: " + e);
     }
-  }
-
-  private static TrustManagerFactory trustFactory() throws GeneralSecurityException {
-    return TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-  }
-
-  private static List<Certificate> ofJava() throws GeneralSecurityException {
-    TrustManagerFactory trust = trustFactory();
-    trust.init((KeyStore) null);
-    List<Certificate> authorities = new ArrayList<>();
-    for (TrustManager manager : trust.getTrustManagers()) {
-      if (manager instanceof X509TrustManager x509) {
-        authorities.addAll(List.of(x509.getAcceptedIssuers()));
-      }
-    }
-    return authorities;
   }
 
   private Set<Path> files() throws IOException {

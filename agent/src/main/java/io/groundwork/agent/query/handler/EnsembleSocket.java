@@ -1,5 +1,6 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.download.TrustStores;
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.files.PemText;
 import java.io.IOException;
@@ -10,12 +11,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Encrypts connections to ZooKeeper members, with the certificate of this host. */
 final class EnsembleSocket {
@@ -43,21 +44,14 @@ final class EnsembleSocket {
   static SSLContext context(EnsembleIdentity identity) throws IOException {
     try {
       String own = read(identity.keyPath());
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
+      KeyStore store =
+          TrustStores.of(List.of(PemText.certificates(read(identity.authorityPath()))));
       store.setKeyEntry("host", PemText.privateKey(own), NO_PASSWORD, PemText.certificates(own));
-      Certificate[] authorities = PemText.certificates(read(identity.authorityPath()));
-      for (int i = 0; i < authorities.length; i++) {
-        store.setCertificateEntry("authority" + i, authorities[i]);
-      }
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, NO_PASSWORD);
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      context.init(keys.getKeyManagers(), new TrustManager[] {TrustStores.manager(store)}, null);
       return context;
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(

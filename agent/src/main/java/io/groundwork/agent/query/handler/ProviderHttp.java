@@ -2,6 +2,7 @@ package io.groundwork.agent.query.handler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.groundwork.agent.download.TrustStores;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import io.groundwork.agent.query.LoginQuery.ProviderTrust;
@@ -18,13 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to an OAuth provider. */
@@ -78,24 +76,12 @@ public final class ProviderHttp {
   /** Returns sockets that trust these certificates, given as PEM, and no others. */
   public static SSLSocketFactory trusting(String certificates) throws IOException {
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
       InputStream text = new ByteArrayInputStream(certificates.getBytes(UTF_8));
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(text)) {
-        store.setCertificateEntry("authority " + store.size(), each);
-      }
-      return trusting(store);
+      return TrustStores.sockets(
+          TrustStores.of(CertificateFactory.getInstance("X.509").generateCertificates(text)));
     } catch (GeneralSecurityException e) {
       throw new IOException("the CA certificate cannot be used: " + e.getMessage(), e);
     }
-  }
-
-  private static SSLSocketFactory trusting(KeyStore store) throws GeneralSecurityException {
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context.getSocketFactory();
   }
 
   private static SSLSocketFactory sockets(ProviderTrust trust) throws IOException {
@@ -106,7 +92,7 @@ public final class ProviderHttp {
     try {
       return list == null
           ? HttpsURLConnection.getDefaultSSLSocketFactory()
-          : trusting(KeyStore.getInstance(list.toFile(), "changeit".toCharArray()));
+          : TrustStores.sockets(KeyStore.getInstance(list.toFile(), "changeit".toCharArray()));
     } catch (GeneralSecurityException e) {
       throw new IOException(list + " cannot be read: " + e.getMessage(), e);
     }

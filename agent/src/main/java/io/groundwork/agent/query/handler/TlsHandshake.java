@@ -1,10 +1,11 @@
 package io.groundwork.agent.query.handler;
 
+import io.groundwork.agent.download.SystemAuthorities;
+import io.groundwork.agent.download.TrustStores;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.ResourceErrors;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -12,27 +13,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * accepts, or whether a client accepts the server. Nothing is sent over the connection.
  */
 final class TlsHandshake {
-  private static final Pattern CERTIFICATE = Pattern.compile("-BEGIN CERTIFICATE-+([^-]+)-");
-
   private @Nullable String digest;
   private String chainDigest = "";
   private String authorities = "";
@@ -78,22 +73,12 @@ final class TlsHandshake {
 
   private static X509ExtendedTrustManager trusting(Path file)
       throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    CertificateFactory certificates = CertificateFactory.getInstance("X.509");
-    Matcher block = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-    while (block.find()) {
-      byte[] encoded = Base64.getMimeDecoder().decode(block.group(1));
-      store.setCertificateEntry(
-          "at " + block.start(),
-          certificates.generateCertificate(new ByteArrayInputStream(encoded)));
-    }
-    if (store.size() == 0) {
+    List<Certificate> authorities =
+        SystemAuthorities.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+    if (authorities.isEmpty()) {
       throw new IOException("it contains no certificate");
     }
-    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(store);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    return TrustStores.manager(TrustStores.of(authorities));
   }
 
   private Answer connect(NodeQuery.TlsServer query, String name) {

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * The blocks of a PEM file. Text between them, such as bag attributes, is ignored. So are the line
  * ends of Windows, indentation, and a missing line break between two blocks.
  *
+ * <p>Bouncy Castle's {@code PemReader} does not return the text as written. That text decides which
+ * bytes the hosts get, and other bytes would restart the brokers.
+ *
  * @param text the whole file
  * @param isPlain whether other programs find the same blocks in it
  */
