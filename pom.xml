@@ -37,6 +37,7 @@
     <jackson.version>3.3.1</jackson.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <kerby.version>2.1.2</kerby.version>
     <commons-text.version>1.15.0</commons-text.version>
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- Only ZooKeeper uses these, and is built for these lines of them. -->
@@ -124,6 +125,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kerby</groupId>
+        <artifactId>kerb-core</artifactId>
+        <version>${kerby.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -1,7 +1,5 @@
 package io.groundwork.probe.login;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import java.io.DataInputStream;
@@ -12,52 +10,45 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.apache.kerby.kerberos.kerb.KrbCodec;
+import org.apache.kerby.kerberos.kerb.type.KerberosTime;
+import org.apache.kerby.kerberos.kerb.type.base.EncryptionType;
+import org.apache.kerby.kerberos.kerb.type.base.KrbError;
+import org.apache.kerby.kerberos.kerb.type.base.NameType;
+import org.apache.kerby.kerberos.kerb.type.base.PrincipalName;
+import org.apache.kerby.kerberos.kerb.type.kdc.AsReq;
+import org.apache.kerby.kerberos.kerb.type.kdc.KdcOptions;
+import org.apache.kerby.kerberos.kerb.type.kdc.KdcReqBody;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the time of a KDC. It asks for a ticket of a client that does not exist, because every
  * error of a KDC has its time (RFC 4120, 5.9.1), and Java's own client does not show that.
- *
- * <p>The messages are in DER, and are held in strings with one character for each byte.
  */
 public final class KdcTime {
   private static final int MOST_BYTES = 1 << 16;
-  private static final int SEQUENCE = 0x30;
-  private static final int FIELD = 0xa0;
-  private static final int AS_REQUEST = 10;
-  private static final int AES_256 = 18;
-
-  /** The message KRB-ERROR up to its field 4, the server's time. */
-  private static final Pattern TIME =
-      Pattern.compile("(?s)\\x7e.*?\\xa4\\x11\\x18\\x0f([0-9]{14}Z)");
 
   private KdcTime() {}
 
   public static Answer compare(LoginQuery.KdcClock query) {
     String kdc = query.host() + ":" + query.port();
     try {
-      Matcher time = TIME.matcher(exchange(query));
-      if (!time.lookingAt()) {
-        return new Answer.Failure(kdc + " does not answer like a KDC", false);
-      }
-      DateTimeFormatter format = DateTimeFormatter.ofPattern("uuuuMMddHHmmssX");
-      Instant there = OffsetDateTime.parse(time.group(1), format).toInstant();
-      return new Answer.Numeric(Duration.between(there, Instant.now()).toSeconds());
+      Instant there = timeOf(exchange(query));
+      return there == null
+          ? new Answer.Failure(kdc + " does not answer like a KDC", false)
+          : new Answer.Numeric(Duration.between(there, Instant.now()).toSeconds());
     } catch (UnknownHostException e) {
       return new Answer.Failure(kdc + ": the name cannot be resolved", false);
-    } catch (IOException | DateTimeParseException e) {
+    } catch (IOException e) {
       String why = e.getMessage() == null ? "it has closed the connection" : e.getMessage();
       return new Answer.Failure(kdc + ": " + why, false);
     }
   }
 
-  private static String exchange(LoginQuery.KdcClock query) throws IOException {
-    byte[] request = request(query.realm()).getBytes(ISO_8859_1);
+  private static byte[] exchange(LoginQuery.KdcClock query) throws IOException {
+    byte[] request = request(query.realm()).encode();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(query.host(), query.port()), query.timeoutMillis() / 2);
       socket.setSoTimeout(query.timeoutMillis() / 2);
@@ -65,7 +56,7 @@ public final class KdcTime {
       socket.getOutputStream().write(frame.putInt(request.length).put(request).array());
       DataInputStream in = new DataInputStream(socket.getInputStream());
       int length = in.readInt();
-      return length < 0 || length > MOST_BYTES ? "" : new String(in.readNBytes(length), ISO_8859_1);
+      return length < 0 || length > MOST_BYTES ? new byte[0] : in.readNBytes(length);
     }
   }
 
@@ -73,51 +64,28 @@ public final class KdcTime {
    * Returns an AS-REQ (RFC 4120, 5.4.1). Each has another nonce: MIT's KDC answers a request that
    * it has seen with its stored reply, and so with the time of that reply.
    */
-  private static String request(String realm) {
-    String body =
-        field(0, value(0x03, "\0\0\0\0\0"))
-            + field(1, name(1, text("groundwork-clock-check")))
-            + field(2, text(realm))
-            + field(3, name(2, text("krbtgt") + text(realm)))
-            + field(5, value(0x18, "19700101000000Z"))
-            + field(7, nonce())
-            + field(8, value(SEQUENCE, number(AES_256)));
-    String message =
-        field(1, number(5)) + field(2, number(AS_REQUEST)) + field(4, value(SEQUENCE, body));
-    return value(0x60 + AS_REQUEST, value(SEQUENCE, message));
+  private static AsReq request(String realm) {
+    KdcReqBody body = new KdcReqBody();
+    body.setKdcOptions(new KdcOptions(0));
+    body.setCname(new PrincipalName(List.of("groundwork-clock-check"), NameType.NT_PRINCIPAL));
+    body.setRealm(realm);
+    body.setSname(new PrincipalName(List.of("krbtgt", realm), NameType.NT_SRV_INST));
+    body.setTill(new KerberosTime(0));
+    body.setNonce(ThreadLocalRandom.current().nextInt(1 << 24, Integer.MAX_VALUE));
+    body.setEtypes(List.of(EncryptionType.AES256_CTS_HMAC_SHA1_96));
+    AsReq request = new AsReq();
+    request.setReqBody(body);
+    return request;
   }
 
-  /** Returns a random positive number of four bytes. */
-  private static String nonce() {
-    int number = ThreadLocalRandom.current().nextInt(1 << 24, Integer.MAX_VALUE);
-    byte[] bytes = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
-    return value(0x02, new String(bytes, ISO_8859_1));
-  }
-
-  private static String name(int type, String parts) {
-    return value(SEQUENCE, field(0, number(type)) + field(1, value(SEQUENCE, parts)));
-  }
-
-  private static String field(int number, String content) {
-    return value(FIELD + number, content);
-  }
-
-  private static String text(String text) {
-    return value(0x1b, text);
-  }
-
-  private static String number(int below128) {
-    return value(0x02, String.valueOf((char) below128));
-  }
-
-  private static String value(int tag, String content) {
-    int size = content.length();
-    StringBuilder value = new StringBuilder().append((char) tag);
-    if (size > 0xff) {
-      value.append((char) 0x82).append((char) (size >> 8));
-    } else if (size > 0x7f) {
-      value.append((char) 0x81);
+  /** Returns the server's time in a KRB-ERROR; null for any other reply. */
+  private static @Nullable Instant timeOf(byte[] reply) {
+    try {
+      return KrbCodec.decodeMessage(ByteBuffer.wrap(reply)) instanceof KrbError error
+          ? Instant.ofEpochMilli(error.getStime().getTime())
+          : null;
+    } catch (IOException | RuntimeException notKerberos) {
+      return null;
     }
-    return value.append((char) (size & 0xff)).append(content).toString();
   }
 }

@@ -7,15 +7,17 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.LoginQuery;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kerby.kerberos.kerb.KrbErrorCode;
+import org.apache.kerby.kerberos.kerb.type.KerberosTime;
+import org.apache.kerby.kerberos.kerb.type.base.KrbError;
 import org.junit.jupiter.api.Test;
 
 class KdcTimeTest {
@@ -41,22 +43,25 @@ class KdcTimeTest {
     }
   }
 
-  private static String time(int field, Instant instant) {
-    String text =
-        DateTimeFormatter.ofPattern("uuuuMMddHHmmssX").format(instant.atOffset(ZoneOffset.UTC));
-    return (char) (0xa0 + field) + "\021\030\017" + text;
+  /** Returns a KRB-ERROR with one character for each byte. */
+  private static String error(Instant client, Instant server) throws IOException {
+    KrbError error = new KrbError();
+    error.setCtime(new KerberosTime(client.toEpochMilli()));
+    error.setStime(new KerberosTime(server.toEpochMilli()));
+    error.setErrorCode(KrbErrorCode.KDC_ERR_C_PRINCIPAL_UNKNOWN);
+    return new String(error.encode(), ISO_8859_1);
   }
 
   @Test
   void theServersTimeCountsAndNotTheClientsThatPrecedesIt() throws Exception {
     Instant now = Instant.now();
-    Answer answer = ask("~\201\220" + time(2, now) + time(4, now.minusSeconds(600)));
+    Answer answer = ask(error(now, now.minusSeconds(600)));
     assertThat(((Answer.Numeric) answer).value()).isBetween(600L, 660L);
   }
 
   @Test
   void noRequestIsRepeatedBecauseAKdcWouldSendItsEarlierTime() throws Exception {
-    String reply = "~\201\220" + time(4, Instant.now());
+    String reply = error(Instant.now(), Instant.now());
     assertThat(List.of(ask(reply), ask(reply))).hasOnlyElementsOfType(Answer.Numeric.class);
     assertThat(requests).hasSize(2).doesNotHaveDuplicates();
   }

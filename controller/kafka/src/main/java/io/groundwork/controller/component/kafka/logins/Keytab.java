@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Lists what a keytab contains. Java's own class only answers for a principal that is known. */
+/**
+ * Lists what a keytab contains. Java's own class only answers for a principal that is known, and
+ * takes a damaged file for an empty one.
+ */
 final class Keytab {
   private static final short VERSION = 0x0502;
 
