@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the HTTP requests that downloads need, through the proxies and with the certificate
- * authorities of this machine.
+ * authorities of this machine. The runtime of the hosts has no module {@code java.net.http}.
  */
 public final class HttpRequests {
   private static final int CONNECT_MILLIS = 10_000;

@@ -7,9 +7,13 @@ import io.groundwork.agent.query.NodeQuery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URL;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -51,72 +55,78 @@ final class SocketQueries {
   private static String reply(Socket socket, NodeQuery.Srvr query) throws IOException {
     long deadline = System.nanoTime() + query.timeoutMillis() * 1_000_000L;
     socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-    return readAll(socket, deadline, LONGEST);
+    socket.setSoTimeout(Math.max(1, query.timeoutMillis()));
+    return readAll(socket.getInputStream(), deadline, LONGEST);
   }
 
   /** Filters the metrics on the node, because there may be thousands of lines. */
   static Answer metric(NodeQuery.Metric query) {
-    try {
-      String reply = get(query.host(), query.port(), "/metrics", query.timeoutMillis());
-      return reply
-          .lines()
-          .filter(line -> line.matches(Pattern.quote(query.name()) + "[ {].*"))
-          .findFirst()
-          .<Answer>map(Answer.Text::new)
-          .orElseGet(() -> missing(query, reply));
-    } catch (IOException e) {
-      return failure(query.host(), query.port(), query.timeoutMillis(), e);
-    }
+    long deadline = System.nanoTime() + query.timeoutMillis() * 1_000_000L;
+    return get(
+        query.host(),
+        query.port(),
+        "/metrics",
+        query.timeoutMillis(),
+        http -> {
+          boolean isOk = http.getResponseCode() == HttpURLConnection.HTTP_OK;
+          String metrics = isOk ? readAll(http.getInputStream(), deadline, MOST_METRICS) : "";
+          String missing =
+              "%s:%d/metrics has no %s: %s"
+                  .formatted(query.host(), query.port(), query.name(), http.getHeaderField(0));
+          return metrics
+              .lines()
+              .filter(line -> line.matches(Pattern.quote(query.name()) + "[ {].*"))
+              .findFirst()
+              .<Answer>map(Answer.Text::new)
+              .orElse(new Answer.Failure(missing, false));
+        });
   }
 
   static Answer status(NodeQuery.HttpStatus query) {
+    return get(
+        query.host(),
+        query.port(),
+        query.path(),
+        query.timeoutMillis(),
+        http -> new Answer.Numeric(http.getResponseCode()));
+  }
+
+  private interface ResponseReader {
+    Answer read(HttpURLConnection http) throws IOException;
+  }
+
+  /** Asks this very server: through no proxy, and without following a redirect. */
+  private static Answer get(String host, int port, String path, int millis, ResponseReader reader) {
     try {
-      String reply = get(query.host(), query.port(), query.path(), query.timeoutMillis());
-      return reply.matches("(?s)HTTP/1\\.[01] [0-9]{3}.*")
-          ? new Answer.Numeric(Integer.parseInt(reply.substring(9, 12)))
-          : new Answer.Failure(
-              query.host() + ":" + query.port() + " does not answer in HTTP", false);
+      var http =
+          (HttpURLConnection) new URL("http", host, port, path).openConnection(Proxy.NO_PROXY);
+      http.setInstanceFollowRedirects(false);
+      http.setConnectTimeout(Math.max(1, millis));
+      http.setReadTimeout(Math.max(1, millis));
+      try {
+        return http.getResponseCode() < 0
+            ? new Answer.Failure(host + ":" + port + " does not answer in HTTP", false)
+            : reader.read(http);
+      } finally {
+        http.disconnect();
+      }
     } catch (IOException e) {
-      return failure(query.host(), query.port(), query.timeoutMillis(), e);
+      return failure(host, port, millis, e);
     }
-  }
-
-  private static String get(String host, int port, String path, int millis) throws IOException {
-    long deadline = System.nanoTime() + millis * 1_000_000L;
-    try (Socket socket = new Socket()) {
-      open(socket, host, port, millis);
-      String request = "GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
-      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      return readAll(socket, deadline, MOST_METRICS);
-    }
-  }
-
-  private static Answer missing(NodeQuery.Metric query, String reply) {
-    String status = reply.lines().findFirst().orElse("an empty reply");
-    return new Answer.Failure(
-        query.host() + ":" + query.port() + "/metrics has no " + query.name() + ": " + status,
-        false);
   }
 
   private static void open(Socket socket, String host, int port, int timeoutMillis)
       throws IOException {
-    InetSocketAddress address = new InetSocketAddress(host, port);
-    if (address.isUnresolved()) {
-      throw new IOException("the name cannot be resolved");
-    }
-    socket.connect(address, Math.max(1, timeoutMillis));
+    socket.connect(new InetSocketAddress(host, port), Math.max(1, timeoutMillis));
   }
 
-  private static String readAll(Socket socket, long deadline, int limit) throws IOException {
-    InputStream in = socket.getInputStream();
+  private static String readAll(InputStream in, long deadline, int limit) throws IOException {
     ByteArrayOutputStream reply = new ByteArrayOutputStream();
     byte[] buffer = new byte[4096];
     while (reply.size() < limit) {
-      long left = (deadline - System.nanoTime()) / 1_000_000;
-      if (left <= 0) {
+      if (System.nanoTime() - deadline > 0) {
         throw new SocketTimeoutException();
       }
-      socket.setSoTimeout((int) left);
       int count = in.read(buffer);
       if (count < 0) {
         break;
@@ -131,6 +141,8 @@ final class SocketQueries {
     String why = error.getMessage();
     if (error instanceof SocketTimeoutException) {
       why = "no answer within " + timeoutMillis + " ms";
+    } else if (error instanceof UnknownHostException) {
+      why = "the name cannot be resolved";
     } else if (kind == SystemError.REFUSED) {
       why = "connection refused, no process is listening";
     }

@@ -15,6 +15,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SocketQueriesTest {
   private final QueryHandler queryHandler =
@@ -85,6 +87,30 @@ class SocketQueriesTest {
               new Answer.Failure(
                   "127.0.0.1:" + port + "/metrics has no down: HTTP/1.0 200 OK", false));
       answering.join();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401 Unauthorized, 401", "307 Temporary Redirect, 307"})
+  void aStatusIsReturnedWithoutALoginOrARedirect(String status, int code) throws Exception {
+    String headers = "\r\nLocation: /other\r\nWWW-Authenticate: Basic realm=x\r\n\r\n";
+    assertThat(status("HTTP/1.1 " + status + headers)).isEqualTo(new Answer.Numeric(code));
+  }
+
+  @Test
+  void aServerOfAnotherProtocolIsNamedAsSuch() throws Exception {
+    assertThat(status("SSH-2.0-OpenSSH\r\n").toString()).contains("does not answer in HTTP");
+  }
+
+  private Answer status(String reply) throws Exception {
+    try (ServerSocket server = listen()) {
+      Thread answering = new Thread(() -> answerWith(server, reply));
+      answering.start();
+      Answer answer =
+          queryHandler.answer(
+              new NodeQuery.HttpStatus("127.0.0.1", server.getLocalPort(), "/", 5000));
+      answering.join();
+      return answer;
     }
   }
 
