@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The servers that are reached without a proxy, written as in the variable no_proxy. */
+/**
+ * The servers that are reached without a proxy, written as in the variable no_proxy. The library
+ * IPAddress is not used: it has 1 MB, and its start takes 130 ms of processor time.
+ */
 public record NoProxy(List<String> entries) {
   private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):(\\d+)");
   private static final Pattern NETWORK = Pattern.compile("(.*)/(\\d{1,3})");

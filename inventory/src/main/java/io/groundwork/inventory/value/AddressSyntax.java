@@ -1,7 +1,6 @@
 package io.groundwork.inventory.value;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Parses IP addresses and host names without a name lookup. */
@@ -13,7 +12,17 @@ public final class AddressSyntax {
 
   /** Returns the bytes of an IPv4 or IPv6 address, or null. */
   public static byte @Nullable [] bytes(String text) {
-    return text.indexOf(':') >= 0 ? v6(text) : v4(text);
+    boolean isV6 = text.indexOf(':') >= 0;
+    if (isV6 ? !text.matches("[0-9a-fA-F:.]+") : !looksNumeric(text)) {
+      return null;
+    }
+    try {
+      InetAddress address = InetAddress.ofLiteral(text);
+      // Java also accepts 10.1 and 010.0.0.1, which other programs read differently.
+      return isV6 || address.getHostAddress().equals(text) ? address.getAddress() : null;
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
   }
 
   /** Checks whether the text is a host name: labels of letters, digits and hyphens (RFC 1123). */
@@ -66,44 +75,5 @@ public final class AddressSyntax {
       }
     }
     return true;
-  }
-
-  private static byte @Nullable [] v4(String text) {
-    byte[] bytes = new byte[4];
-    int part = 0;
-    int value = -1;
-    for (int i = 0; i <= text.length(); i++) {
-      char c = i < text.length() ? text.charAt(i) : '.';
-      if (c == '.') {
-        if (value < 0 || part > 3) {
-          return null;
-        }
-        bytes[part++] = (byte) value;
-        value = -1;
-      } else if (c < '0' || c > '9' || value == 0) {
-        return null;
-      } else {
-        value = Math.max(value, 0) * 10 + (c - '0');
-        if (value > 255) {
-          return null;
-        }
-      }
-    }
-    return part == 4 ? bytes : null;
-  }
-
-  private static byte @Nullable [] v6(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if ((c != ':' && c != '.' && Character.digit(c, 16) < 0) || c > 'f') {
-        return null;
-      }
-    }
-    try {
-      // Java never looks up a text with a colon: it is a literal address or rejected.
-      return InetAddress.getByName(text).getAddress();
-    } catch (UnknownHostException e) {
-      return null;
-    }
   }
 }

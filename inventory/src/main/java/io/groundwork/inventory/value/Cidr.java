@@ -1,9 +1,11 @@
 package io.groundwork.inventory.value;
 
 import io.groundwork.inventory.ValueFormat;
+import java.math.BigInteger;
 
 /**
- * A network such as 10.77.0.0/24, or a single address.
+ * A network such as 10.77.0.0/24, or a single address. The library IPAddress is not used, because
+ * its start takes 130 ms of processor time, more than 5 % of {@code status}.
  *
  * @param text as written in the file
  * @param prefix number of leading bits that all addresses of the network share
@@ -25,15 +27,10 @@ public record Cidr(String text, int prefix) {
     }
     int bits = bytes.length * 8;
     int prefix = slash < 0 ? bits : prefix(text, slash, bits);
-    for (int i = prefix; i < bits; i++) {
-      if ((bytes[i / 8] >> (7 - i % 8) & 1) != 0) {
-        throw new IllegalArgumentException(
-            "'"
-                + text
-                + "' is an address within a network, not the network: bits after /"
-                + prefix
-                + " are set");
-      }
+    if (new BigInteger(1, bytes).mod(BigInteger.TWO.pow(bits - prefix)).signum() != 0) {
+      throw new IllegalArgumentException(
+          "'%s' is an address within a network, not the network: bits after /%d are set"
+              .formatted(text, prefix));
     }
     return new Cidr(text, prefix);
   }
@@ -56,12 +53,8 @@ public record Cidr(String text, int prefix) {
     if (other == null || own == null || other.length != own.length) {
       return false;
     }
-    for (int i = 0; i < prefix; i++) {
-      if ((other[i / 8] >> (7 - i % 8) & 1) != (own[i / 8] >> (7 - i % 8) & 1)) {
-        return false;
-      }
-    }
-    return true;
+    BigInteger difference = new BigInteger(1, own).xor(new BigInteger(1, other));
+    return difference.bitLength() <= own.length * Byte.SIZE - prefix;
   }
 
   private static int prefix(String text, int slash, int bits) {

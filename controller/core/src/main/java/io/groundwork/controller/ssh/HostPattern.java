@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -34,10 +35,10 @@ final class HostPattern {
     }
     boolean matches = false;
     for (String pattern : field.toLowerCase(Locale.ROOT).split(",", -1)) {
-      if (pattern.startsWith("!") && glob(pattern, 1, name, 0)) {
+      if (pattern.startsWith("!") && glob(pattern.substring(1), name)) {
         return false;
       }
-      matches |= glob(pattern, 0, name, 0);
+      matches |= glob(pattern, name);
     }
     return matches;
   }
@@ -103,29 +104,10 @@ final class HostPattern {
     }
   }
 
-  private static boolean glob(String pattern, int p, String name, int n) {
-    int i = p;
-    int j = n;
-    int star = -1;
-    int resume = 0;
-    while (j < name.length()) {
-      char wanted = i < pattern.length() ? pattern.charAt(i) : '\0';
-      if (wanted == '*') {
-        star = i++;
-        resume = j;
-      } else if (i < pattern.length() && (wanted == '?' || wanted == name.charAt(j))) {
-        i++;
-        j++;
-      } else if (star >= 0) {
-        i = star + 1;
-        j = ++resume;
-      } else {
-        return false;
-      }
-    }
-    while (i < pattern.length() && pattern.charAt(i) == '*') {
-      i++;
-    }
-    return i == pattern.length();
+  /** Brackets are no wildcards here, unlike in a PathMatcher: they enclose an address. */
+  private static boolean glob(String pattern, String name) {
+    return pattern.contains("*") || pattern.contains("?")
+        ? name.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"))
+        : pattern.equals(name);
   }
 }
