@@ -66,8 +66,8 @@ public record ConfigurationLine(String file, int number, String text) {
   public static String commentOut(List<ConfigurationLine> lines) {
     return lines.stream()
         .map(each ->
-            "sed -i --follow-symlinks '%ds/^/# /' '%s'"
-                .formatted(each.number, each.file.replace("'", "'\\''")))
+            "sed -i --follow-symlinks '%ds/^/# /' %s"
+                .formatted(each.number, ShellWords.quote(each.file)))
         .collect(Collectors.joining(" && "));
   }
 }

@@ -6,6 +6,7 @@ import io.groundwork.agent.former.Invocation;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.ProcessSignals.Signal;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.resource.system.Polling;
 import io.groundwork.agent.resource.system.Systemctl;
 import java.io.IOException;
@@ -157,11 +158,11 @@ public record FormerStart(
     environment.forEach((variable, value) -> words.add(variable + "=" + value));
     words.addAll(command);
     String text =
-        (output == null ? "" : "[ ! -w %1$s ] || exec >>%1$s 2>&1\n".formatted(quoted(output)))
-            + ("cd " + quoted(directory) + "\n")
-            + words.stream()
-                .map(FormerStart::quoted)
-                .collect(Collectors.joining(" ", "exec ", "\n"));
+        (output == null
+                ? ""
+                : "[ ! -w %1$s ] || exec >>%1$s 2>&1\n".formatted(ShellWords.quote(output)))
+            + ("cd " + ShellWords.quote(directory) + "\n")
+            + words.stream().map(ShellWords::quote).collect(Collectors.joining(" ", "exec ", "\n"));
     node.write(script, text.getBytes(StandardCharsets.UTF_8), uid, gid, 0400);
     String content =
         """
@@ -187,9 +188,5 @@ public record FormerStart(
     node.write("/run/systemd/system/" + name, content.getBytes(StandardCharsets.UTF_8), 0, 0, 0644);
     Systemctl.reload(node);
     return name;
-  }
-
-  private static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.command.execution.ComponentRegistry;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.NextSteps;
@@ -13,7 +14,6 @@ import io.groundwork.controller.command.init.StarterVagrant;
 import io.groundwork.controller.command.init.SudoPassword;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.FailureException;
-import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.inventory.ComponentSchema;
@@ -276,7 +276,7 @@ final class InitCommand implements Callable<Integer> {
   private String adoptCommand(@Nullable StarterAnsible ansible) {
     return "groundwork adopt "
         + (ansible == null ? hosts : ansible.adoptArguments())
-            .stream().map(Format::shellWord).collect(Collectors.joining(" "))
+            .stream().map(ShellWords::word).collect(Collectors.joining(" "))
         + option("--key", key == null && ansible != null ? ansible.firstKey().orElse(null) : key)
         + option("--known-hosts", knownHosts)
         + option("--archives", archives.equals(Path.of(".")) ? null : archives)
@@ -285,7 +285,7 @@ final class InitCommand implements Callable<Integer> {
   }
 
   private static String option(String name, @Nullable Object value) {
-    return value == null ? "" : " " + name + " " + Format.shellWord(value.toString());
+    return value == null ? "" : " " + name + " " + ShellWords.word(value.toString());
   }
 
   /** Returns the comment that leads editors to the JSON Schema of this build. */

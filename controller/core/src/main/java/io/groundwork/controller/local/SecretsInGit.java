@@ -1,9 +1,9 @@
 package io.groundwork.controller.local;
 
 import io.groundwork.agent.engine.ErrorMessages;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.checklist.ProgramChecklist;
 import io.groundwork.controller.report.Event.Finding;
-import io.groundwork.controller.report.Format;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -112,7 +112,7 @@ public final class SecretsInGit {
     List<Finding> warnings = new ArrayList<>();
     String ignore = "List each in " + folder.resolve(IGNORE_FILE);
     if (!tracked.isEmpty()) {
-      String files = tracked.stream().map(Format::shellWord).collect(Collectors.joining(" "));
+      String files = tracked.stream().map(ShellWords::word).collect(Collectors.joining(" "));
       warnings.add(
           warning(
               "git tracks",

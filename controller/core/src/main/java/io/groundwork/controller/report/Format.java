@@ -1,5 +1,6 @@
 package io.groundwork.controller.report;
 
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.inventory.Problem;
 import java.util.List;
@@ -78,11 +79,6 @@ public final class Format {
     return all.size() <= SHORT_LIST
         ? String.join(", ", all)
         : String.join(", ", all.subList(0, SHORT_LIST)) + " ... (" + all.size() + ")";
-  }
-
-  /** Quotes a word of a command that the user may copy into a shell, if it needs quotes. */
-  public static String shellWord(String word) {
-    return word.matches("[\\w./@:+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Formats the differences in brackets; empty if there are none. */
@@ -169,7 +165,9 @@ public final class Format {
 
   /** Returns a command line for the same inventory, which is null for the default one. */
   public static String command(String arguments, @Nullable String inventory) {
-    return "groundwork " + arguments + (inventory == null ? "" : " -i " + shellWord(inventory));
+    return "groundwork "
+        + arguments
+        + (inventory == null ? "" : " -i " + ShellWords.word(inventory));
   }
 
   /** Indents every line. */

@@ -1,6 +1,7 @@
 package io.groundwork.controller.ssh;
 
 import io.groundwork.agent.node.DaemonThreads;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.session.SessionException;
 import io.groundwork.inventory.Secret;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session.Command;
@@ -52,8 +54,7 @@ final class RootProcess implements AutoCloseable {
       throws IOException {
     SshTarget sshTarget = connection.sshTarget();
     RejectedPasswords.SUDO.requireNotRejected(sshTarget, password);
-    Command command =
-        exec(connection, ShellQuoting.line(rootAccess.argv(argv)), rootAccess.terminal());
+    Command command = exec(connection, commandLine(rootAccess.argv(argv)), rootAccess.terminal());
     CommandInput in = connection.input(command);
     SudoPromptResponder responder = null;
     InputStream err = command.getErrorStream();
@@ -215,47 +216,11 @@ final class RootProcess implements AutoCloseable {
     }
   }
 
-  /**
-   * Quotes arguments for a shell. This is the only place that does so: sshd passes a command line
-   * to the login shell, so the commands that run before the agent must be converted to shell words.
-   */
-  static final class ShellQuoting {
-    private static final String PLAIN =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./:,@%";
-
-    private ShellQuoting() {}
-
-    /** Returns the command line that a shell splits into exactly these arguments. */
-    static String line(List<String> argv) {
-      StringBuilder line = new StringBuilder();
-      for (String argument : argv) {
-        if (line.length() > 0) {
-          line.append(' ');
-        }
-        quote(line, argument);
-      }
-      return line.toString();
+  /** Returns the command line that a shell splits into exactly these arguments. */
+  static String commandLine(List<String> argv) {
+    if (argv.stream().anyMatch(argument -> argument.indexOf('\0') >= 0)) {
+      throw new IllegalArgumentException("an argument cannot contain NUL");
     }
-
-    private static void quote(StringBuilder line, String argument) {
-      if (argument.indexOf('\0') >= 0) {
-        throw new IllegalArgumentException("an argument cannot contain NUL");
-      }
-      if (isPlain(argument)) {
-        line.append(argument);
-        return;
-      }
-      // Within single quotes, only the single quote itself is special, in every shell.
-      line.append('\'').append(argument.replace("'", "'\"'\"'")).append('\'');
-    }
-
-    private static boolean isPlain(String argument) {
-      for (int i = 0; i < argument.length(); i++) {
-        if (PLAIN.indexOf(argument.charAt(i)) < 0) {
-          return false;
-        }
-      }
-      return !argument.isEmpty();
-    }
+    return argv.stream().map(ShellWords::word).collect(Collectors.joining(" "));
   }
 }

@@ -2,7 +2,6 @@ package io.groundwork.controller.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.ssh.RootProcess.ShellQuoting;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -39,7 +38,7 @@ class ShellQuotingTest {
   }
 
   private static List<String> split(List<String> arguments) throws Exception {
-    String script = "printf '%s\\0' " + ShellQuoting.line(arguments);
+    String script = "printf '%s\\0' " + RootProcess.commandLine(arguments);
     Process shell = new ProcessBuilder("/bin/sh", "-c", script).start();
     String out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(shell.waitFor()).isZero();

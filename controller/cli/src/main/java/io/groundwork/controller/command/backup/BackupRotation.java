@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.backup;
 
 import io.groundwork.agent.engine.ErrorMessages;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.command.backup.BackupFile.SnapshotSource;
 import io.groundwork.controller.command.backup.BackupIndex.Kind;
 import io.groundwork.controller.command.checklist.BackupChecklist;
@@ -94,7 +95,7 @@ final class BackupRotation {
                         + keptDays
                         + ")",
                     "If that was a mistake, run: groundwork restore "
-                        + (kept == null ? "EARLIER_FILE" : Format.shellWord(kept.toString()))
+                        + (kept == null ? "EARLIER_FILE" : ShellWords.word(kept.toString()))
                         + " "
                         + kind.restoreOptions)));
   }

@@ -1,6 +1,6 @@
 package io.groundwork.controller.command.execution;
 
-import io.groundwork.controller.report.Format;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.inventory.SecretPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,9 +160,9 @@ public final class GlobalOptions {
 
   /** Returns how another command for the same cluster begins, as a shell takes it. */
   public String invocation() {
-    return Format.shellWord(System.getProperty("groundwork.program", "groundwork"))
-        + (inventory == null ? "" : " -i " + Format.shellWord(inventory))
-        + (bundle == null ? "" : " --bundle " + Format.shellWord(bundle.toString()))
+    return ShellWords.word(System.getProperty("groundwork.program", "groundwork"))
+        + (inventory == null ? "" : " -i " + ShellWords.word(inventory))
+        + (bundle == null ? "" : " --bundle " + ShellWords.word(bundle.toString()))
         + (askSudoPassword ? " --ask-sudo-password" : "");
   }
 

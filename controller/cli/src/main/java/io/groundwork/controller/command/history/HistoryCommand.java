@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.history;
 
 import io.groundwork.agent.history.RunNote;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun;
 import io.groundwork.controller.command.execution.GlobalOptions;
@@ -11,7 +12,6 @@ import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ClusterReader;
 import io.groundwork.controller.report.Event;
-import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
@@ -160,7 +160,7 @@ public final class HistoryCommand implements Callable<Integer> {
       result = log.exitWord() + (exit == 0 ? "" : " (exit " + exit + ")");
     }
     List<String> command = new ArrayList<>(List.of(log.command()));
-    log.first("command").list("words").forEach(word -> command.add(Format.shellWord(word)));
+    log.first("command").list("words").forEach(word -> command.add(ShellWords.word(word)));
     return new ResultEvent.PastRun(
         null,
         log.id(),

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.restore;
 
 import io.groundwork.agent.engine.ErrorMessages;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.controller.command.backup.Backup;
 import io.groundwork.controller.command.backup.Backup.LocalFile;
@@ -82,7 +83,7 @@ record FileRestore(Backup.Folder saved, Path folder, EventSink events) {
                     + " below "
                     + folder
                     + ". Next: groundwork plan -i "
-                    + Format.shellWord(folder.resolve(saved.inventory()).toString())));
+                    + ShellWords.word(folder.resolve(saved.inventory()).toString())));
       }
     } catch (IOException e) {
       throw new InvalidInputException(

@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.restore;
 
 import io.groundwork.agent.engine.ErrorMessages;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.query.EtcdQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.controller.command.backup.Backup;
@@ -10,7 +11,6 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kubeadm.cluster.EtcdRestore;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.engine.RunContext;
-import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ record PresentEtcd(RunContext context, BackupFile file) {
         null,
         KubeNode.NAME,
         "the present state is saved. To go back to it: groundwork restore "
-            + Format.shellWord(path.toString())
+            + ShellWords.word(path.toString())
             + " --etcd");
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.hosts;
 
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.resource.ActiveTimer;
 import io.groundwork.agent.resource.EnabledUnit;
 import io.groundwork.agent.resource.File;
@@ -79,14 +80,10 @@ public final class HostsRepair {
         SCRIPT
             .replace("@begin@", HostsText.BEGIN)
             .replace("@end@", HostsText.END)
-            .replace("@own@", isOwn ? quoted(host.address()) : "")
-            .replace("@kept@", quoted(kept(planContext, host, names)))
-            .replace("@block@", quoted(HostsText.render("", names.entries()).strip()));
+            .replace("'@own@'", ShellWords.quote(isOwn ? host.address() : ""))
+            .replace("'@kept@'", ShellWords.quote(kept(planContext, host, names)))
+            .replace("'@block@'", ShellWords.quote(HostsText.render("", names.entries()).strip()));
     return new File(SCRIPT_PATH, text, "root", "root", "0644", false);
-  }
-
-  private static String quoted(String text) {
-    return text.replace("'", "'\\''");
   }
 
   /** Returns the operator's addresses of the machines that the inventory knows only by a name. */

@@ -1,6 +1,6 @@
 package io.groundwork.controller.command.init.ansible;
 
-import io.groundwork.controller.report.Format;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.tree.InputLimit;
@@ -152,7 +152,7 @@ public final class AnsibleInventory {
         file.toString(),
         why,
         "Name a plain file. This writes one: ansible-inventory -i "
-            + Format.shellWord(file.toString())
+            + ShellWords.word(file.toString())
             + " --list --yaml --output static.yml");
   }
 

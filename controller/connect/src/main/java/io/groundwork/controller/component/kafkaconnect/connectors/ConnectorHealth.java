@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.agent.query.ConnectorState.Instance;
 import io.groundwork.agent.query.ConnectorState.State;
@@ -81,7 +82,7 @@ public final class ConnectorHealth {
           + name
           + "'.";
     }
-    String word = Format.shellWord(name);
+    String word = ShellWords.word(name);
     return word.equals(name)
         ? "Fix the cause, then run 'groundwork restart --connector " + name + "'."
         : "Fix the cause, then run: groundwork restart --connector " + word;

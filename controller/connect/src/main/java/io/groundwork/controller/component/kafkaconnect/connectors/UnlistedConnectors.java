@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafkaconnect.connectors;
 
 import io.groundwork.agent.mirror.MirrorSelection;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.query.ConnectorState;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -125,7 +126,7 @@ public record UnlistedConnectors(
     return "groundwork remove "
         + MirrorSelection.ofConnector(name)
             .map(mirror -> "--mirror " + mirror)
-            .orElse("--connector " + Format.shellWord(name));
+            .orElse("--connector " + ShellWords.word(name));
   }
 
   private static List<String> names(

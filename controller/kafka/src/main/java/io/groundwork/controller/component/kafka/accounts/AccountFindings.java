@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kafka.accounts;
 
+import static io.groundwork.agent.node.ShellWords.word;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -179,10 +180,5 @@ record AccountFindings(Brokers brokers, AccountReview review) {
         + CLIENT_FILE
         + "; "
         + commands;
-  }
-
-  /** Quotes a name from the cluster for a shell. */
-  private static String word(String text) {
-    return text.matches("[\\w./@:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

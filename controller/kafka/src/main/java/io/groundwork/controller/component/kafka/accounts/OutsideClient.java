@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.accounts;
 
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.node.ShellWords;
 import io.groundwork.agent.query.handler.ProviderHttp;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -170,7 +171,7 @@ final class OutsideClient {
     files.jaas(KerberosRealm.MODULE, login);
     addEnvironment(
         KerberosRealm.OPTION + configuration,
-        "export KRB5_CONFIG=" + inShell(configuration) + "\n");
+        "export KRB5_CONFIG=" + ShellWords.quote(configuration) + "\n");
   }
 
   private void requireKey(Path keytab, String principal) {
@@ -189,13 +190,9 @@ final class OutsideClient {
         files.add(
             ENVIRONMENT,
             "# Kafka's tools read KAFKA_OPTS. Give other Java programs the same option.\n"
-                + ("export KAFKA_OPTS=" + inShell(option) + "\n")
+                + ("export KAFKA_OPTS=" + ShellWords.quote(option) + "\n")
                 + further);
     files.note("clients also need the variables in " + path);
-  }
-
-  private static String inShell(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 
   void addCertificate(ClientCredentials given) {
