@@ -32,11 +32,16 @@ class SlowHostsIT {
     this.lab = lab;
   }
 
-  @Test
-  void everyCommandSucceedsAtTheFirstTry() throws Exception {
+  private HostsYaml install() throws InterruptedException {
     lab.up("--slow");
     HostsYaml inventory = lab.defaultInventory();
     run(inventory, "install");
+    return inventory;
+  }
+
+  @Test
+  void statusTheConsoleAndARollingChangeSucceedAtTheFirstTry() throws Exception {
+    HostsYaml inventory = install();
 
     for (int reading = 0; reading < 10; reading++) {
       assertThat(run(inventory, "status"))
@@ -49,6 +54,11 @@ class SlowHostsIT {
     Path agent = ConnectWorkers.artifact("io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1");
     inventory.set("/components/metrics/jmx_agent/file", agent.toString());
     assertThat(run(inventory, "install")).contains("Done and verified");
+  }
+
+  @Test
+  void aRebuildSucceedsAtTheFirstTry() throws Exception {
+    HostsYaml inventory = install();
 
     lab.script("reimage", "node2").expectExit(0);
     run(inventory, "rebuild", "--host", "node2", "--host-key", lab.sshFingerprint("node2"));
