@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -45,6 +46,17 @@ public record RuntimeChange(
   private static final String OWNER = "kubeadm";
   private static final String SCRIPT = "runtime-change.sh";
   private static final String TRIED = "/run/groundwork-runtime-tried";
+
+  /** The steps of the script, which takes their names in lower case. */
+  private enum ScriptStep {
+    TRY,
+    BEGIN,
+    KEEP_LINKS,
+    KEEP_PACKAGES,
+    STOP_PODS,
+    ACTIVATE,
+    TAKE_BACK
+  }
 
   @Override
   public String id() {
@@ -95,10 +107,10 @@ public record RuntimeChange(
     }
     stage(node);
     try {
-      run(node, "begin", images).orThrow("not changed");
-      run(node, "keep_links", replacedPaths(node)).orThrow("not changed");
+      run(node, ScriptStep.BEGIN, images).orThrow("not changed");
+      run(node, ScriptStep.KEEP_LINKS, replacedPaths(node)).orThrow("not changed");
       if (!packages.isEmpty()) {
-        run(node, "keep_packages", List.of()).orThrow("not changed");
+        run(node, ScriptStep.KEEP_PACKAGES, List.of()).orThrow("not changed");
       }
       try {
         change(node);
@@ -120,7 +132,7 @@ public record RuntimeChange(
   }
 
   private void change(Node node) throws IOException {
-    run(node, "stop_pods", List.of()).orThrow("the pods cannot be ended");
+    run(node, ScriptStep.STOP_PODS, List.of()).orThrow("the pods cannot be ended");
     List<Resource> parts = new ArrayList<>(links);
     for (File each : files) {
       parts.addAll(List.of(new ParentDirectory(each.path()), each));
@@ -138,14 +150,14 @@ public record RuntimeChange(
       HeldPackages.install(node, OWNER, packages);
     }
     List<String> changed = programs().contains("containerd") ? List.of("containerd") : List.of();
-    run(node, "activate", changed).orThrow("the new runtime has failed");
+    run(node, ScriptStep.ACTIVATE, changed).orThrow("the new runtime has failed");
   }
 
   /** Returns the outcome in words. Many repositories keep only the newest version of a package. */
   private String takeBack(Node node) throws IOException {
     String outcome = "the node has its former runtime back";
     String what = "links";
-    var unused = run(node, "stop_pods", List.of()); // The way back does not depend on it.
+    var unused = run(node, ScriptStep.STOP_PODS, List.of()); // The way back does not depend on it.
     List<Wanted> former = formerPackages(node);
     try {
       if (!former.isEmpty()) {
@@ -155,7 +167,7 @@ public record RuntimeChange(
       what = "files";
       outcome += " as copies of its files, under the new package's name (" + e.getMessage() + ")";
     }
-    CommandResult result = run(node, "take_back", List.of(what));
+    CommandResult result = run(node, ScriptStep.TAKE_BACK, List.of(what));
     return outcome
         + (result.ok() ? "" : ", but " + result.output().strip())
         + ". It stays cordoned until the next install, which may also be one without the edit";
@@ -176,9 +188,15 @@ public record RuntimeChange(
   }
 
   /** The script has shorter limits of its own. */
-  private CommandResult run(Node node, String step, List<String> arguments) throws IOException {
+  private CommandResult run(Node node, ScriptStep step, List<String> arguments) throws IOException {
     List<String> command =
-        new ArrayList<>(List.of("sh", SCRATCH + "/" + SCRIPT, step, nodeName, STATE));
+        new ArrayList<>(
+            List.of(
+                "sh",
+                SCRATCH + "/" + SCRIPT,
+                step.name().toLowerCase(Locale.ROOT),
+                nodeName,
+                STATE));
     command.addAll(arguments);
     return node.run(Duration.ofMinutes(30), command);
   }
@@ -211,7 +229,7 @@ public record RuntimeChange(
               .download(node, change.packages(), SCRATCH + "/packages");
         }
         List<String> trees = change.links().stream().map(ProgramLinks::tree).toList();
-        change.run(node, "try", trees).orThrow("the runtime is unchanged");
+        change.run(node, ScriptStep.TRY, trees).orThrow("the runtime is unchanged");
       } finally {
         TreeRemoval.removeTree(node, SCRATCH);
       }
