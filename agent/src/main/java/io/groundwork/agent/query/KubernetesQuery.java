@@ -1,5 +1,6 @@
 package io.groundwork.agent.query;
 
+import io.groundwork.agent.query.objects.ObjectRow;
 import java.util.List;
 
 /**
@@ -13,7 +14,7 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
       implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {}
 
   /**
-   * Lists objects. Returns one line per object with the columns, parted by tabs.
+   * Lists objects. {@link #rows} reads the answer.
    *
    * @param kind for example {@code pods}
    * @param namespace empty for all namespaces, and for objects without one
@@ -25,6 +26,10 @@ public sealed interface KubernetesQuery<A extends Answer> extends NodeQuery<A> {
       implements KubernetesQuery<Answer.Text>, ReadOnly<Answer.Text> {
     public Objects {
       columns = List.copyOf(columns);
+    }
+
+    public List<ObjectRow> rows(Answer.Text answer) {
+      return ObjectRow.parse(answer.text(), columns);
     }
   }
 

@@ -1,17 +1,19 @@
 package io.groundwork.agent.resource;
 
+import static io.groundwork.agent.query.objects.ObjectRow.READY_REPLICAS;
+
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.KubernetesObject;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
 
 /**
  * Whether CoreDNS passes names outside the cluster on to the name servers of its node. kubeadm
@@ -27,8 +29,7 @@ public record ClusterDns(boolean forwards) implements Resource {
   private static final String ON = "forward . /etc/resolv.conf";
   private static final String OFF = "forward no-name-server.invalid 127.0.0.1:9";
   private static final String NAMESPACE = "kube-system";
-  private static final Pattern COREFILE =
-      Pattern.compile("\"Corefile\":\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+
   private static final int KUBECTL_MILLIS = 30_000;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -57,21 +58,22 @@ public record ClusterDns(boolean forwards) implements Resource {
         : Drift.NONE;
   }
 
-  /** Returns CoreDNS's configuration as the content of a JSON string; empty if it is unknown. */
+  /** Returns CoreDNS's configuration; empty if it is unknown. */
   private static String corefile(NodeView node) {
     String path = "/api/v1/namespaces/" + NAMESPACE + "/configmaps/coredns";
     String json =
         node.ask(new KubernetesQuery.Read(path, KUBECTL_MILLIS)).mapOrElse(Answer.Text::text, "");
-    Matcher found = COREFILE.matcher(json);
-    return found.find() ? found.group(1) : "";
+    return KubernetesObject.parse(json).text("data", "Corefile");
   }
 
   private static boolean isDown(NodeView node) {
-    List<String> ready = List.of(".status.readyReplicas");
+    List<String> ready = List.of(READY_REPLICAS);
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects(
             "deployments", NAMESPACE, "k8s-app=kube-dns", ready, KUBECTL_MILLIS);
-    return node.ask(query).matches(table -> table.text().isBlank());
+    return node.ask(query)
+        .matches(
+            table -> query.rows(table).stream().allMatch(row -> row.number(READY_REPLICAS) == 0));
   }
 
   /**
@@ -94,7 +96,8 @@ public record ClusterDns(boolean forwards) implements Resource {
   }
 
   private static void store(Node node, String corefile) throws IOException {
-    String patch = "--patch={\"data\":{\"Corefile\":\"" + corefile + "\"}}";
+    String patch =
+        "--patch=" + new KubernetesObject(Map.of("data", Map.of("Corefile", corefile))).toJson();
     kubectl(node, "patch", "configmap/coredns", "--namespace=" + NAMESPACE, patch);
   }
 

@@ -90,7 +90,8 @@ public record HelmChart(
       return Drift.of("release", "", chart.name());
     }
     ChartRevision last = history.get(0);
-    Drift.Collector drift = new Drift.Collector().compare("release", last.status(), "deployed");
+    Drift.Collector drift =
+        new Drift.Collector().compare("release", last.status().text(), "deployed");
     if (!last.isGroundworks()) {
       return drift.compare("owner", "helm, revision " + last.number(), "Groundwork").drift();
     }
@@ -204,7 +205,7 @@ public record HelmChart(
     }
     ChartRevision last = history.get(0);
     if (last.isPending() && !last.isGroundworks()) {
-      throw Helm.occupied(last.status(), last.secret(), namespace);
+      throw Helm.occupied(last.status().text(), last.secret(), namespace);
     }
     List<String> columns =
         List.of(ObjectsOfRelease.HOOK, ".metadata.namespace", ".kind", ".metadata.name");

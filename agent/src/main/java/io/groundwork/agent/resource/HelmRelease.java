@@ -66,7 +66,8 @@ public record HelmRelease(
     if (chart.isEmpty()) {
       return last.isEmpty() ? Drift.NONE : Drift.of("release", INSTALLED, "");
     }
-    String state = last.map(each -> each.isDeployed() ? INSTALLED : each.status()).orElse("");
+    String state =
+        last.map(each -> each.isDeployed() ? INSTALLED : each.status().text()).orElse("");
     Drift.Collector drift =
         new Drift.Collector()
             .compare("release", state, INSTALLED)
@@ -94,8 +95,8 @@ public record HelmRelease(
       helm(node, command);
       return;
     }
-    if (last.get().isPending()) {
-      throw Helm.occupied(last.get().status(), last.get().secret(), namespace);
+    if (last.get().status().isPending()) {
+      throw Helm.occupied(last.get().status().text(), last.get().secret(), namespace);
     }
     if (initialization != null && !objects.isDone(initialization)) {
       // A job cannot be changed. Without the marker, the drift stays if helm does not get to run.

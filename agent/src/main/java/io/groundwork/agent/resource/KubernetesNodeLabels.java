@@ -1,11 +1,16 @@
 package io.groundwork.agent.resource;
 
+import static io.groundwork.agent.query.objects.ObjectRow.LABELS;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.TAINTS;
+
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -14,11 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Labels and taints of a Kubernetes node, set on a control plane node. An annotation of the node
@@ -63,14 +65,11 @@ public record KubernetesNodeLabels(
     if (view.stat(Kubectl.ADMIN) == null) {
       return missing("cluster", "not created yet");
     }
-    List<String> columns =
-        List.of(
-            ".metadata.name",
-            ".metadata.labels",
-            ".spec.taints",
-            ".metadata.annotations." + annotation());
-    QueryResult<Answer.Text> found =
-        view.ask(new KubernetesQuery.Objects("nodes", "", "", columns, KUBECTL_MILLIS));
+    String recorded = ".metadata.annotations." + annotation();
+    var query =
+        new KubernetesQuery.Objects(
+            "nodes", "", "", List.of(NAME, LABELS, TAINTS, recorded), KUBECTL_MILLIS);
+    QueryResult<Answer.Text> found = view.ask(query);
     if (!found.isAnswered()) {
       return record().isEmpty()
           ? Drift.NONE
@@ -78,15 +77,10 @@ public record KubernetesNodeLabels(
               Difference.unanswered("labels", found.why(), "labels and taints of " + node)
                   .comparedBy(node));
     }
-    return found
-        .answer()
-        .text()
-        .lines()
-        // An answer ends with its last character, so that empty columns may be missing.
-        .map(line -> (line + "\t".repeat(columns.size())).split("\t", -1))
-        .filter(cells -> cells[0].equals(node))
+    return query.rows(found.answer()).stream()
+        .filter(row -> row.name().equals(node))
         .findFirst()
-        .map(cells -> compare(NodeJson.labels(cells[1]), NodeJson.taints(cells[2]), cells[3]))
+        .map(row -> compare(row, row.text(recorded)))
         .orElseGet(() -> missing("node", "not a member yet"));
   }
 
@@ -107,8 +101,9 @@ public record KubernetesNodeLabels(
     return String.join(",", entries);
   }
 
-  private Drift compare(
-      Map<String, String> presentLabels, SortedSet<String> presentTaints, String recorded) {
+  private Drift compare(ObjectRow present, String recorded) {
+    Map<String, String> presentLabels = present.labels();
+    List<String> presentTaints = present.taints().stream().map(ObjectRow.Taint::text).toList();
     Drift.Collector drift = new Drift.Collector();
     new TreeMap<>(labels)
         .forEach((key, value) ->
@@ -192,34 +187,6 @@ public record KubernetesNodeLabels(
     CommandResult result = machine.run(LIMIT, argv);
     if (!result.ok()) {
       throw new IOException("kubectl failed: " + Kubectl.problem(result.output()));
-    }
-  }
-
-  /** Reads labels and taints as kubectl prints them: as JSON with sorted keys. */
-  private static final class NodeJson {
-    private static final Pattern LABEL = Pattern.compile("\"([^\"]+)\":\"([^\"]*)\"");
-    private static final Pattern TAINT =
-        Pattern.compile(
-            "\\{\"effect\":\"(?<effect>[^\"]+)\",\"key\":\"(?<key>[^\"]+)\""
-                + "(?:,\"timeAdded\":\"[^\"]*\")?(?:,\"value\":\"(?<value>[^\"]*)\")?}");
-
-    private NodeJson() {}
-
-    static Map<String, String> labels(String json) {
-      Map<String, String> labels = new TreeMap<>();
-      LABEL.matcher(json).results().forEach(each -> labels.put(each.group(1), each.group(2)));
-      return labels;
-    }
-
-    static SortedSet<String> taints(String json) {
-      TreeSet<String> taints = new TreeSet<>();
-      Matcher each = TAINT.matcher(json);
-      while (each.find()) {
-        String value = each.group("value");
-        String key = each.group("key") + (value == null || value.isEmpty() ? "" : "=" + value);
-        taints.add(key + ":" + each.group("effect"));
-      }
-      return taints;
     }
   }
 }

@@ -8,6 +8,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.KubernetesQuery.Differences;
 import io.groundwork.agent.query.KubernetesQuery.Manifest;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -126,8 +127,10 @@ public record KubernetesObjects(
       for (ObjectName object : objects(text(node, manifest, path))) {
         KubernetesQuery.Objects query =
             new KubernetesQuery.Objects(
-                object.kind(), object.namespace(), "", List.of(".metadata.name"), KUBECTL_MILLIS);
-        if (node.ask(query).orThrow().text().lines().anyMatch(object.name()::equals)) {
+                object.kind(), object.namespace(), "", List.of(ObjectRow.NAME), KUBECTL_MILLIS);
+        if (query.rows(node.ask(query).orThrow()).stream()
+            .map(ObjectRow::name)
+            .anyMatch(object.name()::equals)) {
           drift.add(new Difference(object.toString(), "present", ""));
         }
       }

@@ -5,6 +5,7 @@ import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -86,8 +87,9 @@ public record KubernetesPassword(String namespace, String name, String readers)
   private QueryResult<Boolean> exists(NodeView node) throws IOException {
     var names =
         new KubernetesQuery.Objects(
-            "secrets", namespace, "", List.of(".metadata.name"), (int) LIMIT.toMillis());
-    return node.ask(names).map(table -> table.text().lines().anyMatch(name::equals));
+            "secrets", namespace, "", List.of(ObjectRow.NAME), (int) LIMIT.toMillis());
+    return node.ask(names)
+        .map(table -> names.rows(table).stream().map(ObjectRow::name).anyMatch(name::equals));
   }
 
   private KubernetesObjects objects(String password) {

@@ -5,6 +5,7 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import java.io.IOException;
@@ -38,8 +39,8 @@ public record PulsarTokens(String path, String namespace, String release, List<S
   private static final int MOST = 1 << 20;
   private static final int KUBECTL_MILLIS = 30_000;
   private static final String KEYS = "asymmetric-key";
-  private static final List<String> COLUMNS =
-      List.of(".metadata.name", ".data.PRIVATEKEY", ".data.PUBLICKEY");
+  private static final String PRIVATE_KEY = ".data.PRIVATEKEY";
+  private static final String PUBLIC_KEY = ".data.PUBLICKEY";
 
   private static final Pattern PRIVATE = Pattern.compile("(?m)^ {2}PRIVATEKEY: ([\\w+/=]+)$");
   private static final Pattern PUBLIC = Pattern.compile("(?m)^ {2}PUBLICKEY: ([\\w+/=]+)$");
@@ -111,16 +112,15 @@ public record PulsarTokens(String path, String namespace, String release, List<S
 
   /** Returns the private and the public key that the cluster has; empty if it has none. */
   private Optional<List<String>> keysInCluster(NodeView node) throws IOException {
+    List<String> columns = List.of(ObjectRow.NAME, PRIVATE_KEY, PUBLIC_KEY);
+    var query = new KubernetesQuery.Objects("secrets", namespace, "", columns, KUBECTL_MILLIS);
     Answer.Text secrets =
-        node.ask(new KubernetesQuery.Objects("secrets", namespace, "", COLUMNS, KUBECTL_MILLIS))
+        node.ask(query)
             .orThrow(why -> new IOException("the keys in the cluster cannot be read: " + why));
-    return secrets
-        .text()
-        .lines()
-        .map(line -> List.of(line.split("\t", -1)))
-        .filter(cells -> cells.size() == COLUMNS.size() && !cells.get(1).isEmpty())
-        .filter(cells -> cells.get(0).equals(release + "-token-" + KEYS))
-        .map(cells -> cells.subList(1, COLUMNS.size()))
+    return query.rows(secrets).stream()
+        .filter(
+            secret -> secret.name().equals(release + "-token-" + KEYS) && secret.has(PRIVATE_KEY))
+        .map(secret -> List.of(secret.text(PRIVATE_KEY), secret.text(PUBLIC_KEY)))
         .findFirst();
   }
 

@@ -21,6 +21,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.files.FileModes;
+import io.groundwork.agent.resource.kubernetes.FakeKubernetes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -311,9 +312,10 @@ public final class FakeNode extends GoldenCaseState implements Node {
 
   @Override
   public Answer send(NodeQuery.ReadOnly<?> query) {
-    if (query instanceof KubernetesQuery.Objects objects
-        && facts.containsKey("reply " + objects.kind())) {
-      return answer(objects.kind());
+    if (query instanceof KubernetesQuery.Objects objects) {
+      Answer lines =
+          answer(facts.containsKey("reply " + objects.kind()) ? objects.kind() : "Objects");
+      return lines instanceof Answer.Text text ? FakeKubernetes.listOf(text.text()) : lines;
     }
     return answer(query.getClass().getSimpleName());
   }

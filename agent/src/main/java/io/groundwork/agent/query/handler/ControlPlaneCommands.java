@@ -6,6 +6,7 @@ import io.groundwork.agent.node.LiveView;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.node.NodeView.PathStatus;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.agent.resource.kubernetes.StaticPodManifest;
 import java.io.IOException;
@@ -29,27 +30,29 @@ import java.util.stream.Collectors;
  */
 record ControlPlaneCommands(Path root, CommandRunner commands, String node, Duration limit) {
   private static final String NAMESPACE = "--namespace=kube-system";
-  private static final String PODS =
-      "{range .items[*]}{.metadata.name} {.spec.containers[0].image} {.metadata.annotations."
-          + StaticPodManifest.RENEWAL
-          + "} {.status.conditions[?(@.type==\"Ready\")].status}{\"\\n\"}{end}";
+  private static final String IMAGE = ".spec.containers[0].image";
+  private static final String RENEWAL = ".metadata.annotations." + StaticPodManifest.RENEWAL;
+  private static final List<String> POD = List.of(ObjectRow.NAME, IMAGE, RENEWAL, ObjectRow.READY);
 
   /**
    * Compares the pods with their manifests, because a replaced pod is listed as ready for a while.
    */
   Answer serversCurrent() throws IOException {
     List<StaticPodManifest> manifests = StaticPodManifest.all(view());
-    List<String> pods =
-        run("get", "pods", NAMESPACE, "--selector=tier=control-plane", "--output=jsonpath=" + PODS)
-            .lines()
-            .toList();
+    String output =
+        run("get", "pods", NAMESPACE, "--selector=tier=control-plane", ObjectRow.outputOfList(POD));
+    List<ObjectRow> pods = ObjectRow.parse(Kubectl.withoutLog(output), POD);
     List<String> problems = new ArrayList<>();
     for (StaticPodManifest manifest : manifests) {
-      String pod =
-          "%s-%s %s %s ".formatted(manifest.server(), node, manifest.image(), manifest.renewal());
-      if (pods.stream().noneMatch(line -> line.startsWith(pod))) {
+      List<ObjectRow> current =
+          pods.stream()
+              .filter(pod -> pod.name().equals(manifest.server() + "-" + node))
+              .filter(pod -> pod.text(IMAGE).equals(manifest.image()))
+              .filter(pod -> pod.text(RENEWAL).equals(manifest.renewal()))
+              .toList();
+      if (current.isEmpty()) {
         problems.add(manifest.server() + " does not run with its manifest yet");
-      } else if (!pods.contains(pod + "True")) {
+      } else if (current.stream().noneMatch(ObjectRow::isReady)) {
         problems.add(manifest.server() + " is not ready");
       }
     }

@@ -1,8 +1,16 @@
 package io.groundwork.agent.query.handler;
 
+import static io.groundwork.agent.query.objects.ObjectRow.DRAIN;
+import static io.groundwork.agent.query.objects.ObjectRow.KIND;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY_REPLICAS;
+import static io.groundwork.agent.query.objects.ObjectRow.REPLICAS;
+
 import io.groundwork.agent.node.CommandRunner;
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Drains a Kubernetes node with kubectl, and ends the drain. In between, an annotation of the node
@@ -26,19 +35,13 @@ record DrainCommands(CommandRunner commands, String node, Duration limit) {
   private static final String FORMAT = "1";
   private static final String SCHEDULABLE = "schedulable";
   private static final String CORDONED = "cordoned";
-  private static final String STATE =
-      "{.spec.unschedulable}|{.metadata.annotations." + ANNOTATION + "}";
-  private static final String OWNERS =
-      "{range .items[*]}{.metadata.namespace}/{.metadata.ownerReferences[*].kind}"
-          + "/{.metadata.ownerReferences[*].name}{\"\\n\"}{end}";
+  private static final String OWNER_KIND = ".metadata.ownerReferences[*].kind";
+  private static final String OWNER_NAME = ".metadata.ownerReferences[*].name";
 
-  /** A DaemonSet has other fields than the rest, and a number that is 0 may be missing. */
-  private static final String WORKLOADS =
-      "{range .items[*]}{.metadata.namespace}/{.kind}/{.metadata.name}"
-          + " 0{.status.readyReplicas}{.status.numberReady}"
-          + " 0{.spec.replicas}{.status.desiredNumberScheduled}{\"\\n\"}{end}";
+  // A DaemonSet has these in place of the numbers of replicas.
+  private static final String DAEMONS = ".status.desiredNumberScheduled";
+  private static final String READY_DAEMONS = ".status.numberReady";
 
-  private static final Pattern WORKLOAD = Pattern.compile("(\\S+) ([0-9]{1,9}) ([0-9]{1,9})");
   private static final Pattern PROTECTED =
       Pattern.compile("evicting pod(?: |s/)\"([^\"]+)\"(?: -n \"([^\"]+)\")?.*disruption budget");
   private static final Pattern PROGRESS = Pattern.compile("evicting pod .*|pod/\\S+ evicted");
@@ -53,7 +56,13 @@ record DrainCommands(CommandRunner commands, String node, Duration limit) {
     NodeState state = state();
     if (state.record().isEmpty() || !state.isCordoned()) {
       List<String> owners =
-          get(OWNERS, "pods", "--all-namespaces", "--field-selector=spec.nodeName=" + node);
+          list(
+                  List.of(NAMESPACE, OWNER_KIND, OWNER_NAME),
+                  "pods",
+                  "--all-namespaces",
+                  "--field-selector=spec.nodeName=" + node)
+              .map(pod -> pod.namespace() + "/" + pod.text(OWNER_KIND) + "/" + pod.text(OWNER_NAME))
+              .toList();
       List<String> words =
           new ArrayList<>(List.of(FORMAT, state.isCordoned() ? CORDONED : SCHEDULABLE));
       workloads(true).stream().filter(owners::contains).forEach(words::add);
@@ -133,37 +142,40 @@ record DrainCommands(CommandRunner commands, String node, Duration limit) {
   }
 
   private NodeState state() throws IOException {
-    String text = String.join("", get(STATE, "node", node));
-    List<String> words = List.of(text.substring(text.indexOf('|') + 1).split(" ", -1));
-    if (!words.equals(List.of("")) && (words.size() < 2 || !words.get(0).equals(FORMAT))) {
+    List<String> paths = List.of(ObjectRow.CORDONED, DRAIN);
+    ObjectRow state =
+        ObjectRow.parse(run("get", "node", node, ObjectRow.outputOfAny(paths)), paths).stream()
+            .findFirst()
+            .orElseThrow(() -> new IOException("kubectl has not printed the node " + node));
+    List<String> words = state.words(DRAIN);
+    if (!words.isEmpty() && (words.size() < 2 || !words.get(0).equals(FORMAT))) {
       throw new IOException(
           "the annotation "
               + ANNOTATION
               + " of the node has an unknown format. Continue with the version of Groundwork that"
               + " wrote it, or remove it");
     }
-    return new NodeState(text.startsWith("true|"), words.subList(1, words.size()));
+    return new NodeState(state.isCordoned(), words.stream().skip(1).toList());
   }
 
   /** Returns the workloads whose pods are all ready, or the others. */
   private List<String> workloads(boolean areComplete) throws IOException {
-    return get(WORKLOADS, "replicasets,statefulsets,daemonsets", "--all-namespaces").stream()
-        .map(WORKLOAD::matcher)
-        .filter(Matcher::matches)
+    List<String> paths =
+        List.of(NAMESPACE, KIND, NAME, READY_REPLICAS, READY_DAEMONS, REPLICAS, DAEMONS);
+    return list(paths, "replicasets,statefulsets,daemonsets", "--all-namespaces")
         .filter(row ->
-            areComplete == (Integer.parseInt(row.group(2)) >= Integer.parseInt(row.group(3))))
-        .map(row -> row.group(1))
+            areComplete
+                == (row.number(READY_REPLICAS) + row.number(READY_DAEMONS)
+                    >= row.number(REPLICAS) + row.number(DAEMONS)))
+        .map(row -> row.namespace() + "/" + row.text(KIND) + "/" + row.name())
         .toList();
   }
 
-  private List<String> get(String template, String... objects) throws IOException {
+  private Stream<ObjectRow> list(List<String> paths, String... objects) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("get"));
     arguments.addAll(List.of(objects));
-    arguments.add("--output=jsonpath=" + template);
-    return run(arguments.toArray(String[]::new))
-        .lines()
-        .filter(line -> !Kubectl.isLog(line))
-        .toList();
+    arguments.add(ObjectRow.outputOfList(paths));
+    return ObjectRow.parse(run(arguments.toArray(String[]::new)), paths).stream();
   }
 
   private String run(String... arguments) throws IOException {
@@ -171,6 +183,6 @@ record DrainCommands(CommandRunner commands, String node, Duration limit) {
     if (!result.ok()) {
       throw new IOException(Kubectl.problem(result.output()));
     }
-    return result.output();
+    return Kubectl.withoutLog(result.output());
   }
 }

@@ -10,6 +10,7 @@ import io.groundwork.agent.query.KubernetesQuery.JoinCredentials;
 import io.groundwork.agent.query.objects.KubectlException;
 import io.groundwork.agent.query.objects.ManifestApplier;
 import io.groundwork.agent.query.objects.ManifestReview;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.files.ResourceErrors;
 import io.groundwork.agent.resource.kubernetes.HelmProcess;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Answers queries to a Kubernetes cluster with the kubectl and kubeadm of a control plane node, so
@@ -151,24 +151,19 @@ final class KubernetesCommands {
     if (!query.selector().isEmpty()) {
       argv.add("--selector=" + query.selector());
     }
-    argv.add("--output=jsonpath={range .items[*]}" + row(query.columns()) + "{end}");
+    argv.add(ObjectRow.outputOfList(query.columns()));
     return argv;
   }
 
   private static List<String> list(KubernetesQuery.ObjectsOfFiles query) {
-    String output = rows(query.columns());
+    String output = ObjectRow.outputOfAny(query.columns());
     return Kubectl.command("get", "--filename=" + query.directory(), "--ignore-not-found", output);
-  }
-
-  /** kubectl returns a single object without a list around it. */
-  private static String rows(List<String> columns) {
-    return "--output=jsonpath=%1$s{range .items[*]}%1$s{end}".formatted(row(columns));
   }
 
   private Answer objectsOfRelease(KubernetesQuery.ObjectsOfRelease query, Duration limit)
       throws IOException {
     var release = new ReleaseCommands(root, commands, query.release(), query.namespace(), limit);
-    return lines(release.list(query.ofHooks(), rows(query.columns())));
+    return lines(release.list(query.ofHooks(), ObjectRow.outputOfAny(query.columns())));
   }
 
   private Answer helmEnded(HelmProcess process) throws IOException {
@@ -176,10 +171,6 @@ final class KubernetesCommands {
     return process.isRunning(node)
         ? new Answer.Failure("helm is running", false)
         : new Answer.Text(process.error(node));
-  }
-
-  private static String row(List<String> columns) {
-    return "{" + String.join("}{\"\\t\"}{", columns) + "}{\"\\n\"}";
   }
 
   private Answer rolledOut(Duration limit, KubernetesQuery.RolledOut query) throws IOException {
@@ -226,14 +217,7 @@ final class KubernetesCommands {
   }
 
   private Answer lines(CommandResult result) {
-    return result.ok()
-        ? new Answer.Text(
-            result
-                .output()
-                .lines()
-                .filter(line -> !Kubectl.isLog(line))
-                .collect(Collectors.joining("\n")))
-        : failure(result);
+    return result.ok() ? new Answer.Text(Kubectl.withoutLog(result.output())) : failure(result);
   }
 
   private Answer failure(CommandResult result) {

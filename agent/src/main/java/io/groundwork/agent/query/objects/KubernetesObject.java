@@ -2,6 +2,8 @@ package io.groundwork.agent.query.objects;
 
 import static io.groundwork.agent.query.objects.JsonValues.map;
 
+import io.groundwork.agent.resource.kubernetes.Kubectl;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -10,9 +12,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An object of a manifest or of the cluster, as kubectl prints it. */
-record KubernetesObject(Map<?, ?> json) {
+public record KubernetesObject(Map<?, ?> json) {
   /** Identifies an object in all versions of its API. */
   record ObjectId(String type, String namespace, String name) {}
+
+  /** Reads an object as the API server sends it; an empty one if the text is no complete JSON. */
+  public static KubernetesObject parse(String json) {
+    try {
+      return new KubernetesObject(
+          JsonValues.read(Kubectl.withoutLog(json)).stream().findFirst().orElse(Map.of()));
+    } catch (UncheckedIOException e) {
+      return new KubernetesObject(Map.of());
+    }
+  }
+
+  /** Returns it as JSON in one line. */
+  public String toJson() {
+    return JsonValues.write(json);
+  }
 
   /** Returns an object that has only its identity. */
   static KubernetesObject named(String apiVersion, String kind, String namespace, String name) {
@@ -34,7 +51,7 @@ record KubernetesObject(Map<?, ?> json) {
   }
 
   /** Returns a scalar; an empty text if it is missing. */
-  String text(String... keys) {
+  public String text(String... keys) {
     Object value = get(keys);
     return value == null ? "" : value.toString();
   }

@@ -1,6 +1,10 @@
 package io.groundwork.agent.resource.kubernetes;
 
+import static io.groundwork.agent.query.objects.ObjectRow.CREATED;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,17 +15,14 @@ import java.util.List;
  * @param mark the label {@code groundwork}, see {@link #label}; empty if there is none
  */
 public record ChartRevision(
-    String name, String namespace, int number, String status, String created, String mark) {
+    String name, String namespace, int number, RevisionStatus status, String created, String mark) {
   private static final String LABEL = "groundwork";
   private static final String FORMAT = "1";
+  private static final String RELEASE = ".metadata.labels.name";
+  private static final String NUMBER = ".metadata.labels.version";
+  private static final String MARK = ".metadata.labels." + LABEL;
   private static final List<String> COLUMNS =
-      List.of(
-          ".metadata.labels.name",
-          ".metadata.namespace",
-          ".metadata.labels.version",
-          ".metadata.labels.status",
-          ".metadata.creationTimestamp",
-          ".metadata.labels." + LABEL);
+      List.of(RELEASE, NAMESPACE, NUMBER, RevisionStatus.PATH, CREATED, MARK);
 
   /** Lists the revisions of the releases with this name, in all namespaces. */
   public static KubernetesQuery.Objects query(String name) {
@@ -30,12 +31,16 @@ public record ChartRevision(
 
   /** Reads the answer to {@link #query}, and returns the last revision first. */
   public static List<ChartRevision> parse(String table) {
-    return table
-        .lines()
-        .map(line -> (line + "\t".repeat(COLUMNS.size())).split("\t", -1))
-        .filter(row -> row[2].matches("[0-9]{1,9}"))
+    return ObjectRow.parse(table, COLUMNS).stream()
+        .filter(row -> row.number(NUMBER) > 0)
         .map(row ->
-            new ChartRevision(row[0], row[1], Integer.parseInt(row[2]), row[3], row[4], row[5]))
+            new ChartRevision(
+                row.text(RELEASE),
+                row.namespace(),
+                row.number(NUMBER),
+                RevisionStatus.of(row),
+                row.text(CREATED),
+                row.text(MARK)))
         .sorted(Comparator.comparingInt(ChartRevision::number).reversed())
         .toList();
   }
@@ -65,19 +70,19 @@ public record ChartRevision(
   }
 
   public boolean isDeployed() {
-    return status.equals("deployed");
+    return status == RevisionStatus.DEPLOYED;
   }
 
   public boolean hasSucceeded() {
-    return isDeployed() || status.equals("superseded");
+    return isDeployed() || status == RevisionStatus.SUPERSEDED;
   }
 
   public boolean isPending() {
-    return status.startsWith("pending-");
+    return status.isPending();
   }
 
   /** Checks for what {@code helm uninstall --keep-history} leaves. */
   public boolean isUninstalled() {
-    return status.equals("uninstalled");
+    return status == RevisionStatus.UNINSTALLED;
   }
 }

@@ -2,28 +2,41 @@ package io.groundwork.agent.resource.kubernetes;
 
 import java.util.List;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads the names of container images in the form in which the runtime stores them. */
 public final class ImageNames {
   /** The file in an archive of images that lists them. */
   public static final String INDEX = "manifest.json";
 
-  private static final Pattern TAGS = Pattern.compile("\"RepoTags\"\\s*:\\s*\\[([^\\]]*)]");
-  private static final Pattern TAG = Pattern.compile("\"([^\"]+)\"");
-  private static final Pattern OCI_NAME = Pattern.compile("\\.ref\\.name\":\"([^\"/]+/[^\"]+)");
+  /** The annotation with an image's name in an OCI archive. Some tools write only the tag there. */
+  private static final String OCI_NAME = "org.opencontainers.image.ref.name";
 
   private ImageNames() {}
 
   /** Returns the names of all images in the index of an archive. */
   public static List<String> inIndex(String index) {
     TreeSet<String> names = new TreeSet<>();
-    Matcher tags = TAGS.matcher(index);
-    while (tags.find()) {
-      TAG.matcher(tags.group(1)).results().forEach(tag -> names.add(complete(tag.group(1))));
+    try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), index)) {
+      while (json.nextToken() != null) {
+        if (json.hasToken(JsonToken.VALUE_STRING)) {
+          String text = json.getString();
+          TokenStreamContext parent = json.streamReadContext().getParent();
+          if (parent != null && "RepoTags".equals(parent.currentName())) {
+            names.add(complete(text));
+          } else if (OCI_NAME.equals(json.currentName()) && text.indexOf('/') > 0) {
+            names.add(text);
+          }
+        }
+      }
+    } catch (JacksonException e) {
+      // Only the beginning of a very long index is read. The names in that part count.
     }
-    OCI_NAME.matcher(index).results().forEach(name -> names.add(name.group(1)));
     return List.copyOf(names);
   }
 

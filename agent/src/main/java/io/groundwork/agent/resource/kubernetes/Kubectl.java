@@ -59,6 +59,11 @@ public final class Kubectl {
     return LOG.matcher(line).matches();
   }
 
+  /** Returns an output without the lines of kubectl's log. */
+  public static String withoutLog(String output) {
+    return output.lines().filter(line -> !isLog(line)).collect(Collectors.joining("\n"));
+  }
+
   /** Checks whether an output says that nothing listens on the port of the API server. */
   public static boolean isRefused(String output) {
     return output.lines().anyMatch(line -> !isLog(line.strip()) && REFUSED.matcher(line).find());

@@ -1,13 +1,17 @@
 package io.groundwork.agent.resource.kubernetes;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY_REPLICAS;
+
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the state of a {@link HelmRelease} from its objects in the cluster. */
 public record ReleaseObjects(NodeView node, String release, String namespace) {
@@ -15,33 +19,29 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
   public static final String WAITING = "Pending";
 
   private static final int KUBECTL_MILLIS = 30_000;
+  private static final String VALUES = ".data.revision";
+  private static final String CONDITIONS = ".status.conditions[?(@.status==\"True\")].type";
 
   /**
    * One attempt of helm.
    *
    * @param secret the name of its record, which ends with its number
    */
-  public record Revision(String secret, String status) {
+  public record Revision(String secret, RevisionStatus status) {
     int number() {
       return Integer.parseInt(secret.substring(secret.lastIndexOf(".v") + 2));
     }
 
     public boolean isDeployed() {
-      return status.equals("deployed");
-    }
-
-    public boolean isPending() {
-      return status.startsWith("pending-");
+      return status == RevisionStatus.DEPLOYED;
     }
   }
 
   /** Returns helm's last attempt. An earlier one stays 'deployed' if this one has failed. */
   public Optional<Revision> lastRevision() throws IOException {
-    return list("secrets", "owner=helm,name=" + release, ".metadata.labels.status")
-        .entrySet()
-        .stream()
-        .filter(secret -> secret.getKey().matches(".*\\.v[0-9]{1,9}"))
-        .map(secret -> new Revision(secret.getKey(), secret.getValue()))
+    return list("secrets", "owner=helm,name=" + release, RevisionStatus.PATH)
+        .filter(secret -> secret.name().matches(".*\\.v[0-9]{1,9}"))
+        .map(secret -> new Revision(secret.name(), RevisionStatus.of(secret)))
         .max(Comparator.comparingInt(Revision::number));
   }
 
@@ -52,23 +52,29 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
 
   /** Returns what the marker contains; empty if there is none. */
   public String markedValues() throws IOException {
-    return list("configmaps", "", ".data.revision").getOrDefault(marker(), "");
+    return list("configmaps", "", VALUES)
+        .filter(map -> map.name().equals(marker()))
+        .map(map -> map.text(VALUES))
+        .findFirst()
+        .orElse("");
   }
 
   /** Returns the jobs that Kubernetes has given up, unless the release works without them. */
   public List<String> failedJobs(Initialization initialization) throws IOException {
     List<String> failed =
-        jobs(initialization).entrySet().stream()
-            .filter(job -> job.getValue().contains("Failed"))
-            .map(Map.Entry::getKey)
+        jobs(initialization).stream()
+            .filter(job -> job.words(CONDITIONS).contains("Failed"))
+            .map(ObjectRow::name)
+            .sorted()
             .toList();
     return failed.isEmpty() || hasReadyPod(initialization) ? List.of() : failed;
   }
 
   /** Checks whether the jobs are known to have succeeded. An upgrade without them removes them. */
   public boolean isDone(Initialization initialization) throws IOException {
-    Map<String, String> jobs = jobs(initialization);
-    return (!jobs.isEmpty() && jobs.values().stream().allMatch(job -> job.contains("Complete")))
+    List<ObjectRow> jobs = jobs(initialization);
+    return (!jobs.isEmpty()
+            && jobs.stream().allMatch(job -> job.words(CONDITIONS).contains("Complete")))
         || hasReadyPod(initialization);
   }
 
@@ -78,35 +84,28 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
   }
 
   public boolean hasWaitingPods() throws IOException {
-    return list("pods", podSelector(), ".status.phase").containsValue(WAITING);
+    return list("pods", podSelector(), PHASE).anyMatch(pod -> pod.text(PHASE).equals(WAITING));
   }
 
-  /** Returns the conditions of each job that exists. */
-  private Map<String, String> jobs(Initialization initialization) throws IOException {
-    Map<String, String> jobs = list("jobs", "", ".status.conditions[?(@.status==\"True\")].type");
-    jobs.keySet().retainAll(initialization.jobs());
-    return jobs;
+  /** Returns the jobs that exist. */
+  private List<ObjectRow> jobs(Initialization initialization) throws IOException {
+    return list("jobs", "", CONDITIONS)
+        .filter(job -> initialization.jobs().contains(job.name()))
+        .toList();
   }
 
   private boolean hasReadyPod(Initialization initialization) throws IOException {
-    return list("statefulsets", "", ".status.readyReplicas")
-        .getOrDefault(initialization.statefulSet(), "")
-        .matches("[1-9][0-9]*");
+    return list("statefulsets", "", READY_REPLICAS)
+        .anyMatch(set ->
+            set.name().equals(initialization.statefulSet()) && set.number(READY_REPLICAS) > 0);
   }
 
-  /** Returns a column by the names of the objects. */
-  private Map<String, String> list(String kind, String selector, String column) throws IOException {
+  /** Lists objects with their names and one more field. */
+  private Stream<ObjectRow> list(String kind, String selector, String column) throws IOException {
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects(
-            kind, namespace, selector, List.of(".metadata.name", column), KUBECTL_MILLIS);
-    Map<String, String> cells = new TreeMap<>();
-    node.ask(query)
-        .orThrow()
-        .text()
-        .lines()
-        .map(line -> (line + "\t").split("\t", -1))
-        .forEach(row -> cells.put(row[0], row[1]));
-    return cells;
+            kind, namespace, selector, List.of(NAME, column), KUBECTL_MILLIS);
+    return query.rows(node.ask(query).orThrow()).stream();
   }
 
   /**

@@ -30,15 +30,25 @@ class DrainCommandsTest {
   private CommandResult kubectl(List<String> words) {
     String output = "";
     switch (words.get(0) + " " + words.get(1)) {
-      case "get node" -> output = "Warning: old\n" + (isCordoned ? "true" : "") + "|" + annotation;
+      case "get node" ->
+          output =
+              "Warning: old\n@object\t" + (isCordoned ? "true" : "") + "\t" + annotation + "\n";
       case "get pods" ->
-          output = "kafka/StatefulSet/kafka\nshop/ReplicaSet/web-7d\nshop/ReplicaSet/broken-5f\n";
+          output =
+              """
+              @object\tkafka\tStatefulSet\tkafka
+              @object\tshop\tReplicaSet\tweb-7d
+              @object\tshop\tReplicaSet\tbroken-5f
+              """;
       case "get replicasets,statefulsets,daemonsets" ->
           output =
-              "kafka/StatefulSet/kafka 0"
-                  + readyBrokers
-                  + " 03\nshop/ReplicaSet/web-7d 010 010\n"
-                  + "shop/ReplicaSet/broken-5f 0 01\nshop/ReplicaSet/elsewhere-1a 01 01\n";
+              """
+              @object\tkafka\tStatefulSet\tkafka\t%s\t\t3\t
+              @object\tshop\tReplicaSet\tweb-7d\t10\t\t10\t
+              @object\tshop\tReplicaSet\tbroken-5f\t\t\t1\t
+              @object\tshop\tReplicaSet\telsewhere-1a\t1\t\t1\t
+              """
+                  .formatted(readyBrokers);
       case "annotate node" ->
           annotation = words.get(words.size() - 1).substring("groundwork-drain=".length());
       case "uncordon w1" -> isCordoned = false;

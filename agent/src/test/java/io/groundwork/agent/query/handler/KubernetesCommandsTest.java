@@ -71,17 +71,17 @@ class KubernetesCommandsTest {
         "E1219 10:00:00.1 7 memcache.go:287] couldn't get resource list for"
             + " metrics.k8s.io/v1beta1\n"
             + "Warning: v1 Something is deprecated\n"
-            + "cp1\tTrue\t\n"
-            + "w1\tFalse\t\n");
+            + "@object\tcp1\tTrue\n"
+            + "@object\tw1\t\n");
     assertThat(
             answer(
                 new KubernetesQuery.Objects(
                     "nodes", "", "a=b", List.of(".metadata.name", ".spec.x"), QUERY_MILLIS)))
-        .isEqualTo(new Answer.Text("cp1\tTrue\t\nw1\tFalse\t"));
+        .isEqualTo(new Answer.Text("@object\tcp1\tTrue\n@object\tw1\t"));
     assertThat(commands.get(0))
         .endsWith(
             "get nodes --all-namespaces --selector=a=b --output=jsonpath={range .items[*]}"
-                + "{.metadata.name}{\"\\t\"}{.spec.x}{\"\\n\"}{end}");
+                + "{\"@object\"}{\"\\t\"}{.metadata.name}{\"\\t\"}{.spec.x}{\"\\n\"}{end}");
   }
 
   @Test

@@ -89,11 +89,11 @@ class UpgradeQueriesTest {
         new CommandResult(
             0,
             """
-            etcd-cp1 r/server:2  True
-            etcd-cp2 r/server:2 today True
-            kube-apiserver-cp1 r/server:1 today True
-            kube-controller-manager-cp1 r/server:2 today False
-            kube-scheduler-cp1 r/server:2 today True
+            @object\tetcd-cp1\tr/server:2\t\tTrue
+            @object\tetcd-cp2\tr/server:2\ttoday\tTrue
+            @object\tkube-apiserver-cp1\tr/server:1\ttoday\tTrue
+            @object\tkube-controller-manager-cp1\tr/server:2\ttoday\tFalse
+            @object\tkube-scheduler-cp1\tr/server:2\ttoday\tTrue
             """);
     assertThat(ask(SERVERS))
         .isEqualTo(
@@ -101,7 +101,8 @@ class UpgradeQueriesTest {
                 "etcd does not run with its manifest yet; kube-apiserver does not run with its manifest yet; kube-controller-manager is not ready",
                 false));
 
-    result = new CommandResult(0, result.output().replaceAll(" r/.*", " r/server:2 today True"));
+    result =
+        new CommandResult(0, result.output().replaceAll("\tr/.*", "\tr/server:2\ttoday\tTrue"));
     assertThat(ask(SERVERS)).isInstanceOf(Answer.Text.class);
   }
 

@@ -4,6 +4,7 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.KubernetesCertificates;
 import io.groundwork.agent.resource.TempMachine;
 import io.groundwork.agent.resource.drift.Difference;
@@ -102,9 +103,14 @@ public final class FakeKubernetes {
     }
   }
 
+  /** Returns kubectl's list of objects that are written one to a line, with tabs between fields. */
+  public static Answer.Text listOf(String lines) {
+    return new Answer.Text(lines.replaceAll("(?m)^(?=.)", ObjectRow.BEGIN + "\t").strip());
+  }
+
   public Answer answer(KubernetesQuery<?> query) {
     if (query.equals(ChartRevision.query("lb"))) {
-      return new Answer.Text(chartRevision);
+      return listOf(chartRevision);
     }
     if (query instanceof KubernetesQuery.MissingOfRelease) {
       return new Answer.Text("");
@@ -120,7 +126,7 @@ public final class FakeKubernetes {
       return new Answer.Text("applied");
     }
     if (query instanceof KubernetesQuery.Objects objects && objects.namespace().equals("console")) {
-      return new Answer.Text(logins.isEmpty() ? "" : "login");
+      return listOf(logins.isEmpty() ? "" : "login");
     }
     if (query instanceof KubernetesQuery.Differences || query instanceof KubernetesQuery.Apply) {
       if (!rejection.isEmpty()) {
@@ -141,16 +147,16 @@ public final class FakeKubernetes {
               ? ""
               : "[{\"effect\":\"NoSchedule\",\"key\":\"dedicated\",\"value\":\"kafka\"}]";
       String label = labels.isEmpty() ? "{}" : "{\"disk\":\"ssd\"}";
-      return new Answer.Text("w1\t" + label + "\t" + taint + "\t" + annotation);
+      return listOf("w1\t" + label + "\t" + taint + "\t" + annotation);
     }
     if (query instanceof KubernetesQuery.Objects objects && objects.namespace().equals("pulsar")) {
       if (objects.selector().startsWith("owner=helm") && pulsarSecrets != null) {
-        return new Answer.Text(hasRelease ? "sh.helm.release.v1.pulsar.v1\tdeployed" : "");
+        return listOf(hasRelease ? "sh.helm.release.v1.pulsar.v1\tdeployed" : "");
       }
       return pulsarSecrets == null
           ? new Answer.Failure("connection refused", false)
-          : new Answer.Text(hasRelease ? "pulsar-groundwork\tr1" : pulsarSecrets);
+          : listOf(hasRelease ? "pulsar-groundwork\tr1" : pulsarSecrets);
     }
-    return new Answer.Text(hasObjects ? "settings" : "");
+    return listOf(hasObjects ? "settings" : "");
   }
 }

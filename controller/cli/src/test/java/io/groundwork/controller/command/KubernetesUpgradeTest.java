@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,14 +71,13 @@ class KubernetesUpgradeTest {
     if (query instanceof RebootQuery.Boot) {
       return new HostAnswer.Boot("boot", "running", null);
     }
-    if (query instanceof KubernetesQuery.Objects list
-        && list.columns().get(0).contains("@object")) {
+    if (query instanceof KubernetesQuery.Objects list && FakeApiServer.isOfForecast(list)) {
       return api.send(host, list);
     }
     if (query instanceof KubernetesQuery.Objects list && list.kind().equals("nodes")) {
       String row =
           list.columns().get(1).endsWith("bootID") ? "\tboot\tTrue\n" : "\tTrue\tv1.34.3\n";
-      return new Answer.Text(String.join(row, cluster.hosts()) + row);
+      return listOf(String.join(row, cluster.hosts()) + row);
     }
     if (query instanceof KubernetesQuery.SaveEtcd) {
       actions.add(host + " snapshot");

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.reboot;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -68,7 +69,7 @@ class NodeRebootOperationTest {
     } else if (query instanceof KubernetesQuery.Objects list
         && list.columns().contains(".status.nodeInfo.bootID")) {
       String boot = kubeletsReport ? "boot-2" : "boot-1";
-      return new Answer.Text("cp1\t" + boot + "\tTrue\nw1\t" + boot + "\tTrue");
+      return listOf("cp1\t" + boot + "\tTrue\nw1\t" + boot + "\tTrue");
     }
     return kubernetes.answer(host, query);
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.reboot;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -7,6 +8,7 @@ import io.groundwork.agent.query.HostAnswer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.controller.command.InstallCommand;
 import io.groundwork.controller.command.PlanCommand;
@@ -141,11 +143,11 @@ class WorkerRoundsTest {
       if (list.selector().startsWith("statefulset") && !changes.isEmpty() && refusals-- > 0) {
         return new Answer.Failure("pods is forbidden", false);
       }
-      if (list.columns().toString().matches(".*(@object|groundwork-drain).*")) {
+      if (FakeApiServer.isOfForecast(list) || list.columns().contains(ObjectRow.DRAIN)) {
         return api.send(host, list);
       } else if (list.kind().equals("nodes")) {
         boolean ofBoot = list.columns().get(1).endsWith("bootID");
-        return new Answer.Text(
+        return listOf(
             cluster.hosts().stream()
                 .filter(node -> !ofBoot || !silent.contains(node))
                 .map(node -> node + (ofBoot ? "\tboot-2\tTrue\n" : "\tTrue\tv1.34.3\n"))

@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.reinstall;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.node.MachineLayout;
@@ -91,10 +92,9 @@ class NodeReinstallTest {
       return new HostAnswer.Listings(Map.of("/data/a", List.of()));
     } else if (query instanceof KubernetesQuery.Objects list
         && list.columns().contains(".status.nodeInfo.bootID")) {
-      return new Answer.Text("cp1\tboot-1\tTrue\nw1\tboot-1\tTrue");
+      return listOf("cp1\tboot-1\tTrue\nw1\tboot-1\tTrue");
     }
-    if (query instanceof KubernetesQuery.Objects list
-        && list.columns().get(0).contains("@object")) {
+    if (query instanceof KubernetesQuery.Objects list && FakeApiServer.isOfForecast(list)) {
       return api.send(host, list);
     }
     return kubernetes.answer(host, query);

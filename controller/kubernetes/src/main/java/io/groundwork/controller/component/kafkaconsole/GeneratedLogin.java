@@ -13,6 +13,7 @@ import java.util.Optional;
 /** The console's login with the password that the Kubernetes cluster stores. */
 public record GeneratedLogin(String namespace, String user) {
   private static final int KUBECTL_MILLIS = 20_000;
+  private static final String PASSWORD = ".data.password";
 
   /** Returns it; empty if the inventory has no console, or gives its password. */
   public static Optional<GeneratedLogin> of(Inventory inventory) {
@@ -28,10 +29,11 @@ public record GeneratedLogin(String namespace, String user) {
     String selector = StatefulService.selector(ConsoleManifest.GENERATED);
     var query =
         new KubernetesQuery.Objects(
-            "secrets", namespace, selector, List.of(".data.password"), KUBECTL_MILLIS);
+            "secrets", namespace, selector, List.of(PASSWORD), KUBECTL_MILLIS);
     return nodeQueries
         .ask(controlPlane, query)
         .map(found ->
-            new String(Base64.getDecoder().decode(found.text().strip()), StandardCharsets.UTF_8));
+            query.rows(found).stream().map(row -> row.text(PASSWORD)).findFirst().orElse(""))
+        .map(found -> new String(Base64.getDecoder().decode(found), StandardCharsets.UTF_8));
   }
 }

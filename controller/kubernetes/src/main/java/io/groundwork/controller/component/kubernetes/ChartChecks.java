@@ -1,6 +1,5 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.resource.HelmChart;
 import io.groundwork.agent.resource.kubernetes.ChartRevision;
 import io.groundwork.agent.resource.kubernetes.Helm;
@@ -160,15 +159,16 @@ public record ChartChecks(PlanContext planContext) {
   private static JsonNode stored(ChartRevision revision, String host, NodeQueries queries)
       throws IOException {
     String labels = "owner=helm,name=" + revision.name() + ",version=" + revision.number();
-    var query =
-        new KubernetesQuery.Objects(
-            "secrets",
-            revision.namespace(),
-            labels,
-            List.of(".data.release"),
-            WorkloadReady.KUBECTL_MILLIS);
+    String field = ".data.release";
+    String release =
+        ObjectRows.list(queries, host, "secrets", revision.namespace(), labels, List.of(field))
+            .orThrow()
+            .stream()
+            .map(secret -> secret.text(field))
+            .findFirst()
+            .orElse("");
     Base64.Decoder base64 = Base64.getDecoder();
-    byte[] packed = base64.decode(base64.decode(queries.ask(host, query).orThrow().text().strip()));
+    byte[] packed = base64.decode(base64.decode(release));
     try (InputStream json = new GZIPInputStream(new ByteArrayInputStream(packed))) {
       return JsonMapper.builderWithJackson2Defaults().build().readTree(json.readAllBytes());
     } catch (JacksonException e) {

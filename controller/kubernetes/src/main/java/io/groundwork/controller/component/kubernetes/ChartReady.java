@@ -1,9 +1,12 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery.HelmEnded;
 import io.groundwork.agent.query.KubernetesQuery.ObjectsOfRelease;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.HelmChart;
 import io.groundwork.agent.resource.kubernetes.ChartRevision;
 import io.groundwork.controller.component.Gate;
@@ -69,7 +72,7 @@ record ChartReady(HelmChart release, ManifestReady objects, boolean awaitsWorklo
       return new Verdict.Never("the release is not installed; run 'groundwork install'");
     }
     ChartRevision last = history.get(0);
-    String state = "revision " + last.number() + " is " + last.status();
+    String state = "revision " + last.number() + " is " + last.status().text();
     if (last.isDeployed()) {
       return awaitsWorkloads
           ? Verdict.of(
@@ -106,7 +109,7 @@ record ChartReady(HelmChart release, ManifestReady objects, boolean awaitsWorklo
     }
     Verdict jobs = objects.evaluate(rows, queries, "read its log with kubectl", "");
     for (ObjectRow hook : jobs instanceof Verdict.Pass ? hooks : List.<ObjectRow>of()) {
-      var status = hook.json(ObjectRow.STATUS);
+      var status = json(hook, ObjectRow.STATUS);
       if (status.path("phase").asString("").matches("Pending|Running")) {
         List<String> words = new ArrayList<>(List.of(status.path("phase").asString("")));
         status.findValues("message").forEach(message -> words.add(message.asString("")));
@@ -122,11 +125,7 @@ record ChartReady(HelmChart release, ManifestReady objects, boolean awaitsWorklo
   private QueryResult<List<ObjectRow>> list(boolean ofHooks, NodeQueries queries) {
     var query =
         new ObjectsOfRelease(
-            release.name(),
-            release.namespace(),
-            ofHooks,
-            ObjectRow.columns(PATHS),
-            WorkloadReady.KUBECTL_MILLIS);
+            release.name(), release.namespace(), ofHooks, PATHS, WorkloadReady.KUBECTL_MILLIS);
     return queries
         .ask(objects.controlPlane(), query)
         .map(table -> ObjectRow.parse(table.text(), PATHS));

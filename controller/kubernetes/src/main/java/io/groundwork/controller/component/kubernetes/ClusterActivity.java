@@ -1,10 +1,14 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.CREATED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.DELETED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
+import static io.groundwork.agent.query.objects.ObjectRow.CREATED;
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+import static io.groundwork.agent.query.objects.ObjectRow.UID;
 
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,13 +25,10 @@ record ClusterActivity(String controlPlane, NodeQueries nodeQueries, Instant now
   /** A program that takes longer to get ready is probably waiting, too. */
   private static final Duration START = Duration.ofMinutes(1);
 
-  private static final String READY = ".status.conditions[?(@.type==\"Ready\")].status";
   private static final String CHANGED =
       ".status.conditions[?(@.type==\"Ready\")].lastTransitionTime";
   private static final String OWNER_KIND = ".metadata.ownerReferences[0].kind";
   private static final String OWNER_NAME = ".metadata.ownerReferences[0].name";
-  private static final String NODE = ".spec.nodeName";
-  private static final String PHASE = ".status.phase";
   private static final String WAITING = ".status..state.waiting.reason";
   private static final String STARTED = ".status..state.running.startedAt";
   private static final String RESTARTS = ".status..restartCount";
@@ -53,13 +54,12 @@ record ClusterActivity(String controlPlane, NodeQueries nodeQueries, Instant now
   }
 
   private boolean any(String kind, List<String> paths, Predicate<ObjectRow> condition) {
-    return ObjectRow.list(nodeQueries, controlPlane, kind, "", "", paths)
+    return ObjectRows.list(nodeQueries, controlPlane, kind, "", "", paths)
         .mapOrElse(rows -> rows.stream().anyMatch(condition), true);
   }
 
   private boolean isComing(ObjectRow node) {
-    return !node.text(READY).equals("True")
-        && isWithin(WorkloadReady.TIMEOUT, node.time(CREATED, CHANGED));
+    return !node.isReady() && isWithin(WorkloadReady.TIMEOUT, node.time(CREATED, CHANGED));
   }
 
   private boolean isActive(ObjectRow pod) {
@@ -70,10 +70,10 @@ record ClusterActivity(String controlPlane, NodeQueries nodeQueries, Instant now
         || (isOfJob && pod.text(OWNER_NAME).matches(".*-\\d{8}"))) {
       return false;
     }
-    if (!pod.text(DELETED).isEmpty() || pod.text(READY).equals("True")) {
+    if (!pod.text(DELETED).isEmpty() || pod.isReady()) {
       return isOfJob || !pod.text(DELETED).isEmpty();
     }
-    if (pod.text(NODE).isEmpty()
+    if (pod.node().isEmpty()
         || !pod.text(RESTARTS).matches("[0 ]*")
         || !pod.text(WAITING).matches("(ContainerCreating|PodInitializing| )*+")) {
       return false;
@@ -83,7 +83,7 @@ record ClusterActivity(String controlPlane, NodeQueries nodeQueries, Instant now
 
   /** Such a pod has the same state as one that pulls its image. */
   private boolean lacksVolume(ObjectRow pod) {
-    return ObjectEvent.list(nodeQueries, controlPlane, pod.text(NAMESPACE)).stream()
+    return ObjectEvent.list(nodeQueries, controlPlane, pod.namespace()).stream()
         .filter(event -> event.uid().equals(pod.text(UID)))
         .limit(1)
         .anyMatch(event -> event.reason().equals("FailedMount"));

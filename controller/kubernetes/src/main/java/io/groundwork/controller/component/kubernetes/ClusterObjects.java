@@ -1,10 +1,16 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.REPLICAS;
+
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.checklist.DiskChecklist;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
@@ -17,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads what earlier runs have put into the Kubernetes cluster, so that edits of the inventory can
@@ -24,6 +31,11 @@ import java.util.stream.IntStream;
  */
 public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   private static final int KUBECTL_MILLIS = 10_000;
+  private static final String STORAGE_CLASS = ".spec.storageClassName";
+  private static final String SERVER = ".spec.nfs.server";
+  private static final String EXPORT = ".spec.nfs.path";
+  private static final String PORT_NAMES = ".spec.template.spec.containers[0].ports[*].name";
+  private static final String PORTS = ".spec.template.spec.containers[0].ports[*].containerPort";
 
   /**
    * A persistent volume that a pod has claimed.
@@ -43,24 +55,24 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   public List<ClaimedVolume> claimedVolumes() {
     List<String> columns =
         List.of(
-            ".metadata.name",
-            ".spec.storageClassName",
-            ".spec.nfs.server",
-            ".spec.nfs.path",
-            ".spec.local.path",
-            ".spec.claimRef.namespace",
-            ".spec.claimRef.name",
-            ".status.phase");
+            NAME,
+            STORAGE_CLASS,
+            SERVER,
+            EXPORT,
+            VolumeClaim.LOCAL,
+            VolumeClaim.OWNER,
+            VolumeClaim.CLAIM,
+            PHASE);
     return rows("persistentvolumes", columns).stream()
-        .filter(row -> row.get(7).equals("Bound"))
+        .filter(row -> row.text(PHASE).equals("Bound"))
         .map(row ->
             new ClaimedVolume(
-                row.get(0),
-                row.get(1),
-                row.get(2),
-                row.get(3) + row.get(4),
-                row.get(5),
-                row.get(6)))
+                row.name(),
+                row.text(STORAGE_CLASS),
+                row.text(SERVER),
+                row.text(EXPORT) + row.text(VolumeClaim.LOCAL),
+                row.text(VolumeClaim.OWNER),
+                row.text(VolumeClaim.CLAIM)))
         .toList();
   }
 
@@ -75,9 +87,9 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   /** Refuses another namespace for an installed service: its pods there would have new volumes. */
   public void checkNamespace(String component, StatefulService service, Findings findings) {
     List<String> namespaces =
-        rows("statefulsets", List.of(".metadata.name", ".metadata.namespace")).stream()
-            .filter(row -> row.get(0).equals(service.name()))
-            .map(row -> row.get(1))
+        rows("statefulsets", List.of(NAME, NAMESPACE)).stream()
+            .filter(set -> set.name().equals(service.name()))
+            .map(ObjectRow::namespace)
             .toList();
     if (!namespaces.isEmpty()
         && !namespaces.contains(service.namespace())
@@ -88,11 +100,9 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
 
   /** Refuses fewer pods than a service has, before the firewall closes the ports of the others. */
   public void checkReplicas(String component, StatefulService service, Findings findings) {
-    rows("statefulsets", List.of(".metadata.name", ".metadata.namespace", ".spec.replicas"))
-        .stream()
-        .filter(row -> row.subList(0, 2).equals(List.of(service.name(), service.namespace())))
-        .map(row -> row.get(2))
-        .filter(pods -> pods.matches("[0-9]{1,9}") && Integer.parseInt(pods) > service.replicas())
+    statefulSet(service, List.of(NAME, NAMESPACE, REPLICAS))
+        .map(set -> set.number(REPLICAS))
+        .filter(pods -> pods > service.replicas())
         .forEach(pods ->
             findings.add(
                 refusal(
@@ -122,30 +132,28 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
 
   /** Returns the ports of a service's pods by their names; empty if unknown. */
   public Map<String, String> ports(StatefulService service) {
-    String ports = ".spec.template.spec.containers[0].ports[*].";
     Map<String, String> found = new HashMap<>();
-    for (List<String> row :
-        rows(
-            "statefulsets",
-            List.of(
-                ".metadata.name",
-                ".metadata.namespace",
-                ports + "name",
-                ports + "containerPort"))) {
-      String[] names = row.get(2).split(" ", -1);
-      String[] numbers = row.get(3).split(" ", -1);
-      if (row.subList(0, 2).equals(List.of(service.name(), service.namespace()))
-          && names.length == numbers.length) {
-        IntStream.range(0, names.length).forEach(i -> found.put(names[i], numbers[i]));
+    for (ObjectRow set :
+        statefulSet(service, List.of(NAME, NAMESPACE, PORT_NAMES, PORTS)).toList()) {
+      List<String> names = set.words(PORT_NAMES);
+      List<String> numbers = set.words(PORTS);
+      if (names.size() == numbers.size()) {
+        IntStream.range(0, names.size()).forEach(i -> found.put(names.get(i), numbers.get(i)));
       }
     }
     return found;
   }
 
+  private Stream<ObjectRow> statefulSet(StatefulService service, List<String> columns) {
+    return rows("statefulsets", columns).stream()
+        .filter(set ->
+            set.name().equals(service.name()) && set.namespace().equals(service.namespace()));
+  }
+
   /** Returns the files of a service as the API server has them, in JSON; empty if unknown. */
   public String configuration(StatefulService service) {
     String path = "/api/v1/namespaces/" + service.namespace() + "/configmaps/" + service.name();
-    return text(new KubernetesQuery.Read(path, KUBECTL_MILLIS));
+    return ask(new KubernetesQuery.Read(path, KUBECTL_MILLIS)).mapOrElse(Answer.Text::text, "");
   }
 
   /** Tells a service of Groundwork from another one with the same name. */
@@ -156,16 +164,9 @@ public record ClusterObjects(PlanContext planContext, NodeQueries nodeQueries) {
   }
 
   /** Returns these columns of the objects of a kind, in all namespaces. */
-  public List<List<String>> rows(String kind, List<String> columns) {
-    return text(new KubernetesQuery.Objects(kind, "", "", columns, KUBECTL_MILLIS))
-        .lines()
-        .map(line -> List.of(line.split("\t", -1)))
-        .filter(row -> row.size() == columns.size())
-        .toList();
-  }
-
-  private String text(NodeQuery.ReadOnly<Answer.Text> query) {
-    return ask(query).mapOrElse(Answer.Text::text, "");
+  public List<ObjectRow> rows(String kind, List<String> columns) {
+    var query = new KubernetesQuery.Objects(kind, "", "", columns, KUBECTL_MILLIS);
+    return ask(query).mapOrElse(query::rows, List.of());
   }
 
   static boolean hasApiServer(Facts facts) {

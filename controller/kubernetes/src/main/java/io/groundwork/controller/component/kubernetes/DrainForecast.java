@@ -1,13 +1,18 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.DELETED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.STATUS;
-import static io.groundwork.controller.component.kubernetes.Selectors.LABELS;
-import static io.groundwork.controller.component.kubernetes.VolumeClaim.NODE;
-import static io.groundwork.controller.component.kubernetes.VolumeClaim.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.DRAIN;
+import static io.groundwork.agent.query.objects.ObjectRow.LABELS;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+import static io.groundwork.agent.query.objects.ObjectRow.STATUS;
+import static io.groundwork.agent.query.objects.ObjectRow.TAINTS;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
 
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -33,10 +38,7 @@ public record DrainForecast(
     List<ObjectRow> pods,
     List<ObjectRow> budgets,
     List<VolumeClaim> claims) {
-  private static final String TAINTS = ".spec.taints";
-  private static final String DRAIN = ".metadata.annotations.groundwork-drain";
   private static final String KIND = ".metadata.ownerReferences[*].kind";
-  private static final String READY = ".status.conditions[?(@.type==\"Ready\")].status";
   private static final String SELECTOR = ".spec.nodeSelector";
   private static final String TOLERATED = ".spec.tolerations";
   private static final String TERMS =
@@ -74,9 +76,9 @@ public record DrainForecast(
   }
 
   private static DrainForecast read(String on, NodeQueries queries) throws IOException {
-    var nodes = ObjectRow.list(queries, on, "nodes", "", "", NODES).orThrow();
-    var budgets = ObjectRow.list(queries, on, "poddisruptionbudgets", "", "", BUDGETS).orThrow();
-    var pods = ObjectRow.list(queries, on, "pods", "", "", PODS).orThrow();
+    var nodes = ObjectRows.list(queries, on, "nodes", "", "", NODES).orThrow();
+    var budgets = ObjectRows.list(queries, on, "poddisruptionbudgets", "", "", BUDGETS).orThrow();
+    var pods = ObjectRows.list(queries, on, "pods", "", "", PODS).orThrow();
     return new DrainForecast(nodes, pods, budgets, VolumeClaim.readAll(queries, on).orThrow());
   }
 
@@ -87,8 +89,8 @@ public record DrainForecast(
       // Asked apart, because the list of all pods of a large cluster is cut short.
       String stateful = "statefulset.kubernetes.io/pod-name";
       Map<String, String> places = new HashMap<>();
-      for (ObjectRow pod : ObjectRow.list(queries, on, "pods", "", stateful, PODS).orThrow()) {
-        String node = pod.text(NODE);
+      for (ObjectRow pod : ObjectRows.list(queries, on, "pods", "", stateful, PODS).orThrow()) {
+        String node = pod.node();
         if (round.contains(node)
             && serviceOf(pod).matches(".*/(kafka|zookeeper|pulsar-.+)")
             && !places.computeIfAbsent(serviceOf(pod), first -> node).equals(node)) {
@@ -103,10 +105,10 @@ public record DrainForecast(
 
   /** A budget does not protect replicas enough: a pod is ready before it has caught up. */
   private static String serviceOf(ObjectRow pod) {
-    JsonNode labels = pod.json(LABELS);
+    JsonNode labels = json(pod, LABELS);
     String ofChart = labels.path("app").asString("") + "-" + labels.path("component").asString("");
     String name = labels.path("app.kubernetes.io/name").asString("");
-    return pod.text(NAMESPACE) + "/" + (ofChart.matches("pulsar-.+") ? ofChart : name);
+    return pod.namespace() + "/" + (ofChart.matches("pulsar-.+") ? ofChart : name);
   }
 
   private @Nullable String obstacle(List<String> round) {
@@ -124,7 +126,7 @@ public record DrainForecast(
 
   private List<ObjectRow> evicted(List<String> round) {
     return pods.stream()
-        .filter(pod -> round.contains(pod.text(NODE)))
+        .filter(pod -> round.contains(pod.node()))
         .filter(pod -> !pod.text(PHASE).matches("Succeeded|Failed"))
         .filter(pod -> pod.text(DELETED).isEmpty() && !pod.text(KIND).matches("DaemonSet|Node"))
         .toList();
@@ -158,19 +160,18 @@ public record DrainForecast(
 
   /** Returns the pods whose eviction counts against the budget. */
   private List<ObjectRow> counted(ObjectRow budget, List<ObjectRow> evicted) {
-    JsonNode status = budget.json(STATUS);
+    JsonNode status = json(budget, STATUS);
     int healthy = status.path("currentHealthy").asInt(0);
     int needed = status.path("desiredHealthy").asInt(0);
     boolean evictsUnready =
         allowed(budget) > 0
             || (needed > 0 && healthy >= needed)
-            || budget
-                .json(SPEC)
+            || json(budget, SPEC)
                 .path("unhealthyPodEvictionPolicy")
                 .asString("")
                 .equals("AlwaysAllow");
     return those(evicted, pod -> budgetsOf(pod).equals(List.of(budget))).stream()
-        .filter(pod -> !evictsUnready || pod.text(READY).equals("True"))
+        .filter(pod -> !evictsUnready || pod.isReady())
         .toList();
   }
 
@@ -181,13 +182,13 @@ public record DrainForecast(
   }
 
   private static int allowed(ObjectRow budget) {
-    return budget.json(STATUS).path("disruptionsAllowed").asInt(0);
+    return json(budget, STATUS).path("disruptionsAllowed").asInt(0);
   }
 
   private void check(ObjectRow budget, List<ObjectRow> counted, HostCheck check) {
     int allowed = allowed(budget);
-    int healthy = budget.json(STATUS).path("currentHealthy").asInt(0);
-    int needed = budget.json(STATUS).path("desiredHealthy").asInt(0);
+    int healthy = json(budget, STATUS).path("currentHealthy").asInt(0);
+    int needed = json(budget, STATUS).path("desiredHealthy").asInt(0);
     if (blocks(budget, counted, this::isPinned)) {
       check.warning(
           "its drain would wait in vain for " + names(counted),
@@ -203,34 +204,34 @@ public record DrainForecast(
   /** Budgets do not protect a pod that has yet to start. */
   private List<ObjectRow> budgetsOf(ObjectRow pod) {
     return budgets.stream()
-        .filter(budget -> budget.text(NAMESPACE).equals(pod.text(NAMESPACE)))
-        .filter(budget -> !pod.text(PHASE).equals("Pending") && budget.json(SPEC).has("selector"))
-        .filter(budget -> Selectors.selects(budget.json(SPEC).path("selector"), pod.json(LABELS)))
+        .filter(budget -> budget.namespace().equals(pod.namespace()))
+        .filter(budget -> !pod.text(PHASE).equals("Pending") && json(budget, SPEC).has("selector"))
+        .filter(budget -> Selectors.selects(json(budget, SPEC).path("selector"), json(pod, LABELS)))
         .toList();
   }
 
   private boolean isPinned(ObjectRow pod) {
-    return isPinned(pod, List.of(pod.text(NODE)));
+    return isPinned(pod, List.of(pod.node()));
   }
 
   private boolean isPinned(ObjectRow pod, List<String> round) {
-    return nodes.stream().noneMatch(n -> !round.contains(n.text(NAME)) && takes(n, pod));
+    return nodes.stream().noneMatch(n -> !round.contains(n.name()) && takes(n, pod));
   }
 
   /** A node that an interrupted run has drained returns before the next one goes. */
   private boolean takes(ObjectRow node, ObjectRow pod) {
     boolean isDrained = !node.text(DRAIN).isEmpty();
-    return Selectors.hasAll(pod.json(SELECTOR), node.json(LABELS))
-        && Selectors.admits(pod.json(TERMS), node)
+    return Selectors.hasAll(json(pod, SELECTOR), json(node, LABELS))
+        && Selectors.admits(json(pod, TERMS), node)
         && claims.stream()
             .filter(c -> c.kind() == VolumeClaim.Kind.LOCAL && c.pods().contains(name(pod)))
-            .allMatch(claim -> claim.places().contains(node.text(NAME)))
-        && node.json(TAINTS)
+            .allMatch(claim -> claim.places().contains(node.name()))
+        && json(node, TAINTS)
             .valueStream()
             .filter(taint -> !taint.path("effect").asString("").equals("PreferNoSchedule"))
             .filter(
                 t -> !isDrained || !t.path("key").asString("").startsWith("node.kubernetes.io/"))
-            .allMatch(t -> pod.json(TOLERATED).valueStream().anyMatch(own -> tolerates(own, t)));
+            .allMatch(t -> json(pod, TOLERATED).valueStream().anyMatch(own -> tolerates(own, t)));
   }
 
   private static boolean tolerates(JsonNode toleration, JsonNode taint) {
@@ -245,7 +246,7 @@ public record DrainForecast(
   }
 
   private static String name(ObjectRow object) {
-    return object.text(NAMESPACE) + "/" + object.text(NAME);
+    return object.namespace() + "/" + object.name();
   }
 
   private static String names(List<ObjectRow> objects) {

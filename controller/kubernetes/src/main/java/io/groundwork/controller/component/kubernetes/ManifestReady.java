@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -64,9 +65,7 @@ record ManifestReady(
     if (!isAwaited) {
       return new Verdict.Pass("not awaited, since this run does not apply it");
     }
-    var query =
-        new KubernetesQuery.ObjectsOfFiles(
-            directory, ObjectRow.columns(PATHS), WorkloadReady.KUBECTL_MILLIS);
+    var query = new KubernetesQuery.ObjectsOfFiles(directory, PATHS, WorkloadReady.KUBECTL_MILLIS);
     // No kubectl apply: the file may have hooks. A deleted Job looks like one that has expired.
     String next =
         "read its log with kubectl, delete it, and run install again. If it has ttlSecondsAfterFinished, edit its file first, if only a comment";
@@ -140,7 +139,7 @@ record ManifestReady(
             : ": %d of %d pods ready, %d up to date"
                 .formatted(workload.ready(), workload.wanted(), workload.updated());
     Verdict pods =
-        new PodProblems(controlPlane, workload.row().text(ObjectRow.NAMESPACE), nodeQueries)
+        new PodProblems(controlPlane, workload.row().namespace(), nodeQueries)
             .explain(workload, workload.title() + state, start, secrets);
     return hasFailed ? new Verdict.Never(pods.why() + "; " + next) : pods;
   }

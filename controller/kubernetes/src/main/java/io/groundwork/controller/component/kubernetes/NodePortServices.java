@@ -2,7 +2,7 @@ package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.facts.Fact;
 import io.groundwork.agent.facts.FactRequest;
-import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.controller.checklist.NetworkChecklist;
 import io.groundwork.controller.component.DeferredCheck;
@@ -98,17 +98,12 @@ public record NodePortServices(
   @Override
   public List<Finding> findings(NodeQueries nodeQueries) throws IOException {
     String host = WorkloadPhases.controlPlane(planContext).orElseThrow().name();
-    List<String> columns = List.of(".metadata.name", ".spec.ports[0].nodePort");
-    var query =
-        new KubernetesQuery.Objects(
-            "services", namespace, "", columns, WorkloadReady.KUBECTL_MILLIS);
+    String port = ".spec.ports[0].nodePort";
     return unstated(
-        nodeQueries
-            .ask(host, query)
+        ObjectRows.list(nodeQueries, host, "services", namespace, "", List.of(ObjectRow.NAME, port))
             .orThrow(why -> new IOException("the API server does not answer: " + why))
-            .text()
-            .lines()
-            .map(line -> namespace + "/" + line.replace('\t', ' '))
+            .stream()
+            .map(service -> namespace + "/" + service.name() + " " + service.text(port))
             .toList());
   }
 

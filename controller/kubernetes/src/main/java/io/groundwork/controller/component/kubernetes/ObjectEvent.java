@@ -24,7 +24,7 @@ record ObjectEvent(String uid, boolean isWarning, String reason, String message,
 
   /** Returns the events of a namespace, newest first; none if the cluster does not answer. */
   static List<ObjectEvent> list(NodeQueries nodeQueries, String controlPlane, String namespace) {
-    return ObjectRow.list(nodeQueries, controlPlane, "events", namespace, "", PATHS)
+    return ObjectRows.list(nodeQueries, controlPlane, "events", namespace, "", PATHS)
         .orElse(List.of())
         .stream()
         .map(row ->

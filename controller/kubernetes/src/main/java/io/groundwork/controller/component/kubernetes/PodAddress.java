@@ -1,8 +1,10 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.agent.query.Answer;
-import io.groundwork.agent.query.KubernetesQuery;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.POD_IP;
+
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import java.util.Comparator;
@@ -17,8 +19,7 @@ import java.util.function.Function;
  * @param node the address of its node
  */
 public record PodAddress(String name, int ordinal, String address, String node) {
-  private static final List<String> COLUMNS =
-      List.of(".metadata.name", ".status.podIP", ".status.hostIP");
+  private static final String HOST_IP = ".status.hostIP";
 
   /** Returns the verdict of a check that needs the addresses of all pods, sorted by ordinal. */
   public static Verdict evaluate(
@@ -26,25 +27,20 @@ public record PodAddress(String name, int ordinal, String address, String node) 
       String controlPlane,
       StatefulService service,
       Function<List<PodAddress>, Verdict> check) {
-    QueryResult<Answer.Text> list =
-        nodeQueries.ask(
+    QueryResult<List<ObjectRow>> list =
+        ObjectRows.list(
+            nodeQueries,
             controlPlane,
-            new KubernetesQuery.Objects(
-                "pods",
-                service.namespace(),
-                StatefulService.selector(service.name()),
-                COLUMNS,
-                WorkloadReady.KUBECTL_MILLIS));
+            "pods",
+            service.namespace(),
+            StatefulService.selector(service.name()),
+            List.of(NAME, POD_IP, HOST_IP));
     if (!list.isAnswered()) {
       return Verdict.closed(list);
     }
     List<PodAddress> pods =
-        list.answer()
-            .text()
-            .lines()
-            .map(line -> line.split("\t", -1))
-            .filter(cells -> cells.length == COLUMNS.size() && !cells[2].isEmpty())
-            .filter(cells -> cells[0].matches(".*-[0-9]{1,6}"))
+        list.answer().stream()
+            .filter(pod -> pod.has(HOST_IP) && pod.name().matches(".*-[0-9]{1,6}"))
             .map(PodAddress::of)
             .sorted(Comparator.comparingInt(PodAddress::ordinal))
             .toList();
@@ -53,8 +49,8 @@ public record PodAddress(String name, int ordinal, String address, String node) 
         : check.apply(pods);
   }
 
-  private static PodAddress of(String... cells) {
-    int ordinal = Integer.parseInt(cells[0].substring(cells[0].lastIndexOf('-') + 1));
-    return new PodAddress(cells[0], ordinal, cells[1], cells[2]);
+  private static PodAddress of(ObjectRow pod) {
+    int ordinal = Integer.parseInt(pod.name().substring(pod.name().lastIndexOf('-') + 1));
+    return new PodAddress(pod.name(), ordinal, pod.text(POD_IP), pod.text(HOST_IP));
   }
 }

@@ -1,15 +1,16 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.CREATED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.DELETED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.OWNER;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
+import static io.groundwork.agent.query.objects.ObjectRow.CREATED;
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.OWNER;
+import static io.groundwork.agent.query.objects.ObjectRow.UID;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubernetes.PodCause.Outlook;
@@ -72,7 +73,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
     Map<String, List<String>> names = new LinkedHashMap<>();
     for (PodState pod : unready(workload, pods, events, since)) {
       PodCause cause = cause(workload, pod, owners.get(0));
-      names.computeIfAbsent(cause.text(), each -> new ArrayList<>()).add(pod.row().text(NAME));
+      names.computeIfAbsent(cause.text(), each -> new ArrayList<>()).add(pod.row().name());
       causes.put(pod.row().text(UID), cause);
     }
     names.forEach((cause, of) ->
@@ -125,7 +126,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
           .orElse(List.of())
           .stream()
           .filter(set -> set.text(OWNER).equals(workload.row().text(UID)))
-          .sorted(Comparator.comparingLong(set -> -set.json(REVISION).asLong(0)))
+          .sorted(Comparator.comparingLong(set -> -json(set, REVISION).asLong(0)))
           .forEach(set -> owners.add(set.text(UID)));
     }
     owners.add(workload.row().text(UID));
@@ -170,7 +171,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
       return PodCause.open(" ends");
     }
     PodCause cause =
-        row.text(PodState.NODE).isEmpty()
+        row.node().isEmpty()
             ? pod.unscheduled(
                 list("persistentvolumeclaims", "", PodState.CLAIM_PATHS).orElse(List.of()))
             : pod.scheduled();
@@ -181,7 +182,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
     boolean isCurrent =
         workload.is("Deployment")
             ? row.text(OWNER).equals(creator)
-            : !workload.isRollingOut() || workload.hasTemplateOf(row.json(PodState.LABELS));
+            : !workload.isRollingOut() || workload.hasTemplateOf(json(row, ObjectRow.LABELS));
     if (isCurrent) {
       return cause;
     }
@@ -190,7 +191,7 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
         ? new PodCause(
             text
                 + "; a StatefulSet replaces it only when it is ready, so run: kubectl delete pod -n %s %s"
-                    .formatted(namespace, row.text(NAME)),
+                    .formatted(namespace, row.name()),
             Outlook.LACKING,
             PodCause.NOW)
         : PodCause.open(text);
@@ -199,13 +200,13 @@ record PodProblems(String controlPlane, String namespace, NodeQueries nodeQuerie
   private String log(ObjectRow pod, String parameters) {
     String path =
         "/api/v1/namespaces/%s/pods/%s/log?tailLines=40&%s"
-            .formatted(namespace, pod.text(NAME), parameters);
+            .formatted(namespace, pod.name(), parameters);
     return nodeQueries
         .ask(controlPlane, new KubernetesQuery.Read(path, WorkloadReady.KUBECTL_MILLIS))
         .mapOrElse(Answer.Text::text, "");
   }
 
   private QueryResult<List<ObjectRow>> list(String kind, String selector, List<String> paths) {
-    return ObjectRow.list(nodeQueries, controlPlane, kind, namespace, selector, paths);
+    return ObjectRows.list(nodeQueries, controlPlane, kind, namespace, selector, paths);
   }
 }

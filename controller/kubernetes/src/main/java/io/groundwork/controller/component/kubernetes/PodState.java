@@ -1,14 +1,19 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.CREATED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.DELETED;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.OWNER;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.STATUS;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.latest;
+import static io.groundwork.agent.query.objects.ObjectRow.CREATED;
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.LABELS;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.OWNER;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.STATUS;
+import static io.groundwork.agent.query.objects.ObjectRow.UID;
+import static io.groundwork.agent.query.objects.ObjectRow.latest;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
 
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.kubernetes.PodCause.Outlook;
 import io.groundwork.controller.diagnosis.FailureCause;
 import java.time.Instant;
@@ -30,13 +35,10 @@ import tools.jackson.databind.JsonNode;
  */
 record PodState(
     ObjectRow row, List<ObjectEvent> events, boolean isNew, UnaryOperator<String> logs) {
-  static final String LABELS = ".metadata.labels";
-  static final String NODE = ".spec.nodeName";
   private static final String CLAIMS = ".spec.volumes[*].persistentVolumeClaim.claimName";
   static final List<String> PATHS =
       List.of(NAME, UID, CREATED, DELETED, OWNER, LABELS, NODE, CLAIMS, STATUS);
 
-  private static final String PHASE = ".status.phase";
   private static final String PROVISIONER =
       ".metadata.annotations.volume\\.beta\\.kubernetes\\.io/storage-provisioner";
   static final List<String> CLAIM_PATHS = List.of(NAMESPACE, NAME, UID, PHASE, PROVISIONER);
@@ -59,7 +61,7 @@ record PodState(
   }
 
   String phase() {
-    return row.json(STATUS).path("phase").asString("");
+    return json(row, STATUS).path("phase").asString("");
   }
 
   /** Explains a pod without a node, with those claims of the namespace that it waits for. */
@@ -78,7 +80,7 @@ record PodState(
     }
     boolean isRefused = scheduled.path("reason").asString("").equals("Unschedulable");
     for (ObjectRow claim : claims) {
-      if (List.of(row.text(CLAIMS).split(" ")).contains(claim.text(NAME))
+      if (List.of(row.text(CLAIMS).split(" ")).contains(claim.name())
           && !claim.text(PHASE).equals("Bound")) {
         // A provisioner may take long, and may run outside of the cluster.
         isRefused &= claim.text(PROVISIONER).isEmpty();
@@ -91,7 +93,7 @@ record PodState(
             .ifPresent(event ->
                 text.append(
                     "; PersistentVolumeClaim %s/%s: %s"
-                        .formatted(claim.text(NAMESPACE), claim.text(NAME), event.text())));
+                        .formatted(claim.namespace(), claim.name(), event.text())));
       }
     }
     return new PodCause(text.toString(), isRefused ? Outlook.LACKING : Outlook.OPEN, PodCause.NOW);
@@ -99,7 +101,7 @@ record PodState(
 
   /** Explains a pod that has a node. */
   PodCause scheduled() {
-    JsonNode status = row.json(STATUS);
+    JsonNode status = json(row, STATUS);
     if (status.has("reason")) {
       return PodCause.open(": " + words(status));
     }
@@ -228,7 +230,7 @@ record PodState(
   }
 
   private JsonNode condition(String type) {
-    JsonNode all = row.json(STATUS).path("conditions");
+    JsonNode all = json(row, STATUS).path("conditions");
     return all.valueStream()
         .filter(each -> each.path("type").asString("").equals(type))
         .findFirst()

@@ -1,5 +1,9 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.agent.query.objects.ObjectRow.LABELS;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
+
+import io.groundwork.agent.query.objects.ObjectRow;
 import java.util.List;
 import tools.jackson.core.io.NumberInput;
 import tools.jackson.databind.JsonNode;
@@ -7,20 +11,18 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Evaluates Kubernetes' selectors. A part that a selector lacks restricts nothing. */
 final class Selectors {
-  static final String LABELS = ".metadata.labels";
 
   private Selectors() {}
 
   /** Checks whether a node meets one of the terms of a required node affinity. */
   static boolean admits(JsonNode terms, ObjectRow node) {
-    JsonNode fields =
-        JsonNodeFactory.instance.objectNode().put("metadata.name", node.text(ObjectRow.NAME));
+    JsonNode fields = JsonNodeFactory.instance.objectNode().put("metadata.name", node.name());
     return terms.isEmpty()
         || terms
             .valueStream()
             .anyMatch(term ->
                 !term.isEmpty()
-                    && selects(term, node.json(LABELS))
+                    && selects(term, json(node, LABELS))
                     && term.path("matchFields").valueStream().allMatch(e -> meets(e, fields)));
   }
 

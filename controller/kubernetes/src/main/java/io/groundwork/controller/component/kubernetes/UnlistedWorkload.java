@@ -1,6 +1,8 @@
 package io.groundwork.controller.component.kubernetes;
 
-import io.groundwork.agent.query.KubernetesQuery;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.REPLICAS;
+
 import io.groundwork.controller.checklist.MemberChecklist;
 import io.groundwork.controller.component.DeferredCheck;
 import io.groundwork.controller.component.Findings;
@@ -24,8 +26,7 @@ import java.util.List;
 public record UnlistedWorkload(PlanContext planContext, String component, String service)
     implements DeferredCheck {
 
-  private static final List<String> COLUMNS =
-      List.of(".metadata.name", ".spec.replicas", ".spec.template.spec.containers[0].command[*]");
+  private static final String START = ".spec.template.spec.containers[0].command[*]";
 
   /** Tells Groundwork's pods from others with the same name. */
   private static final String COMMAND = "sh " + StatefulService.CONFIG + "/start.sh";
@@ -83,16 +84,11 @@ public record UnlistedWorkload(PlanContext planContext, String component, String
     Host asked =
         WorkloadPhases.controlPlane(planContext)
             .orElseThrow(() -> new IOException("no control plane can be asked"));
-    return nodeQueries
-        .ask(
-            asked.name(),
-            new KubernetesQuery.Objects(
-                "statefulsets", "", "", COLUMNS, WorkloadReady.KUBECTL_MILLIS))
+    return ObjectRows.list(
+            nodeQueries, asked.name(), "statefulsets", "", "", List.of(NAME, REPLICAS, START))
         .orThrow(why -> new IOException("the API server does not answer: " + why))
-        .text()
-        .lines()
-        .map(line -> List.of(line.split("\t", -1)))
-        .filter(row -> row.get(0).equals(service) && row.contains(COMMAND))
-        .anyMatch(row -> !row.get(1).equals("0"));
+        .stream()
+        .filter(set -> set.name().equals(service) && set.text(START).equals(COMMAND))
+        .anyMatch(set -> !set.text(REPLICAS).equals("0"));
   }
 }

@@ -1,9 +1,13 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
 
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.inventory.Host;
 import java.util.List;
@@ -38,14 +42,12 @@ public record VolumeClaim(
     LOCAL
   }
 
-  static final String PHASE = ".status.phase";
-  static final String NODE = ".spec.nodeName";
   private static final String CLAIMS = ".spec.volumes[*].persistentVolumeClaim.claimName";
-  private static final String OWNER = ".spec.claimRef.namespace";
-  private static final String CLAIM = ".spec.claimRef.name";
+  static final String OWNER = ".spec.claimRef.namespace";
+  static final String CLAIM = ".spec.claimRef.name";
   private static final String POLICY = ".spec.persistentVolumeReclaimPolicy";
   private static final String NFS = ".spec.nfs";
-  private static final String LOCAL = ".spec.local.path";
+  static final String LOCAL = ".spec.local.path";
   private static final String HOST_PATH = ".spec.hostPath.path";
   private static final String TERMS = ".spec.nodeAffinity.required.nodeSelectorTerms";
   private static final List<String> VOLUMES =
@@ -59,8 +61,8 @@ public record VolumeClaim(
   /** Asks a control plane for the claims of all namespaces. */
   public static QueryResult<List<VolumeClaim>> readAll(NodeQueries queries, String controlPlane) {
     BiFunction<String, List<String>, QueryResult<List<ObjectRow>>> list =
-        (kind, paths) -> ObjectRow.list(queries, controlPlane, kind, "", "", paths);
-    var nodes = list.apply("nodes", List.of(NAME, Selectors.LABELS));
+        (kind, paths) -> ObjectRows.list(queries, controlPlane, kind, "", "", paths);
+    var nodes = list.apply("nodes", List.of(NAME, ObjectRow.LABELS));
     var pods =
         nodes.flatMap(all -> list.apply("pods", List.of(NAMESPACE, NAME, PHASE, NODE, CLAIMS)));
     return pods.flatMap(all -> list.apply("persistentvolumes", VOLUMES))
@@ -74,7 +76,7 @@ public record VolumeClaim(
   private static boolean counts(ObjectRow volume) {
     boolean isOnNodes = !(volume.text(TERMS) + volume.text(HOST_PATH)).isEmpty();
     return volume.text(PHASE).equals("Bound")
-        ? isOnNodes || volume.json(NFS).isObject()
+        ? isOnNodes || json(volume, NFS).isObject()
         : isOnNodes
             && volume.text(PHASE).equals("Released")
             && volume.text(POLICY).equals("Retain");
@@ -84,33 +86,30 @@ public record VolumeClaim(
     boolean isReleased = !volume.text(PHASE).equals("Bound");
     List<ObjectRow> users =
         pods.stream()
-            .filter(pod -> !isReleased && pod.text(NAMESPACE).equals(volume.text(OWNER)))
+            .filter(pod -> !isReleased && pod.namespace().equals(volume.text(OWNER)))
             .filter(pod -> !List.of("Succeeded", "Failed").contains(pod.text(PHASE)))
             .filter(pod -> List.of(pod.text(CLAIMS).split(" ")).contains(volume.text(CLAIM)))
             .toList();
-    JsonNode nfs = volume.json(NFS);
+    JsonNode nfs = json(volume, NFS);
     String path = nfs.path("path").asString(volume.text(LOCAL) + volume.text(HOST_PATH));
     return new VolumeClaim(
         volume.text(OWNER),
         volume.text(CLAIM),
-        volume.text(NAME),
+        volume.name(),
         isReleased,
         nfs.isObject() ? Kind.NFS : Kind.LOCAL,
         nfs.isObject()
             ? List.of(nfs.path("server").asString(""))
-            : nodesOf(volume.json(TERMS), nodes),
+            : nodesOf(json(volume, TERMS), nodes),
         path.isEmpty() ? null : path,
-        users.stream().map(pod -> pod.text(NAMESPACE) + "/" + pod.text(NAME)).toList(),
-        users.stream().map(pod -> pod.text(NODE)).toList());
+        users.stream().map(pod -> pod.namespace() + "/" + pod.name()).toList(),
+        users.stream().map(pod -> pod.node()).toList());
   }
 
   /** A node that the cluster no longer lists has no labels, but most drivers use its name. */
   private static List<String> nodesOf(JsonNode terms, List<ObjectRow> nodes) {
     List<String> listed =
-        nodes.stream()
-            .filter(node -> Selectors.admits(terms, node))
-            .map(n -> n.text(NAME))
-            .toList();
+        nodes.stream().filter(node -> Selectors.admits(terms, node)).map(n -> n.name()).toList();
     return listed.isEmpty()
         ? terms.findValues("values").stream().map(values -> values.path(0).asString("")).toList()
         : listed;

@@ -1,10 +1,14 @@
 package io.groundwork.controller.component.kubernetes;
 
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAME;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.NAMESPACE;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.STATUS;
-import static io.groundwork.controller.component.kubernetes.ObjectRow.UID;
+import static io.groundwork.agent.query.objects.ObjectRow.KIND;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.REPLICAS;
+import static io.groundwork.agent.query.objects.ObjectRow.STATUS;
+import static io.groundwork.agent.query.objects.ObjectRow.UID;
+import static io.groundwork.controller.component.kubernetes.ObjectRows.json;
 
+import io.groundwork.agent.query.objects.ObjectRow;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,12 +17,10 @@ import tools.jackson.databind.JsonNode;
 /** The state of a Deployment, StatefulSet, DaemonSet or Job. */
 record Workload(ObjectRow row) {
   static final String API_VERSION = ".apiVersion";
-  static final String KIND = ".kind";
   private static final String GENERATION = ".metadata.generation";
   private static final String TEMPLATE =
       ".metadata.annotations.deprecated\\.daemonset\\.template\\.generation";
   private static final String SELECTOR = ".spec.selector.matchLabels";
-  private static final String REPLICAS = ".spec.replicas";
   private static final String STRATEGY = ".spec.updateStrategy";
   private static final String POLICY = ".spec.podManagementPolicy";
 
@@ -38,7 +40,7 @@ record Workload(ObjectRow row) {
           STATUS);
 
   String title() {
-    return row.text(KIND) + " " + row.text(NAMESPACE) + "/" + row.text(NAME);
+    return row.text(KIND) + " " + row.namespace() + "/" + row.name();
   }
 
   boolean is(String kind) {
@@ -46,14 +48,14 @@ record Workload(ObjectRow row) {
   }
 
   String selector() {
-    return row.json(SELECTOR)
+    return json(row, SELECTOR)
         .propertyStream()
         .map(label -> label.getKey() + "=" + label.getValue().asString(""))
         .collect(Collectors.joining(","));
   }
 
   int wanted() {
-    return row.json(REPLICAS).asInt(0) + count("desiredNumberScheduled");
+    return row.number(REPLICAS) + count("desiredNumberScheduled");
   }
 
   int ready() {
@@ -66,7 +68,7 @@ record Workload(ObjectRow row) {
 
   /** Checks whether its controller has seen the latest change. Jobs do not say so. */
   boolean isObserved() {
-    return is("Job") || row.json(GENERATION).asInt(0) == count("observedGeneration");
+    return is("Job") || row.number(GENERATION) == count("observedGeneration");
   }
 
   /** A Deployment keeps an old pod until the new one is ready. */
@@ -75,7 +77,7 @@ record Workload(ObjectRow row) {
   }
 
   boolean isRollingOut() {
-    JsonNode strategy = row.json(STRATEGY);
+    JsonNode strategy = json(row, STRATEGY);
     int due =
         strategy.path("type").asString("").equals("OnDelete")
             ? 0
@@ -87,7 +89,7 @@ record Workload(ObjectRow row) {
   boolean hasTemplateOf(JsonNode labels) {
     return is("DaemonSet")
         ? labels.path("pod-template-generation").asString("").equals(row.text(TEMPLATE))
-        : labels.path("controller-revision-hash").equals(row.json(STATUS).path("updateRevision"));
+        : labels.path("controller-revision-hash").equals(json(row, STATUS).path("updateRevision"));
   }
 
   /** Checks whether it replaces no pod while one is not ready. */
@@ -108,7 +110,7 @@ record Workload(ObjectRow row) {
   }
 
   private Stream<JsonNode> conditions() {
-    return row.json(STATUS).path("conditions").valueStream();
+    return json(row, STATUS).path("conditions").valueStream();
   }
 
   private static boolean isTrue(JsonNode condition) {
@@ -116,6 +118,6 @@ record Workload(ObjectRow row) {
   }
 
   private int count(String field) {
-    return row.json(STATUS).path(field).asInt(0);
+    return json(row, STATUS).path(field).asInt(0);
   }
 }

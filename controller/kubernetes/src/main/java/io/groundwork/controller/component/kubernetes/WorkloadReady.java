@@ -48,10 +48,10 @@ public record WorkloadReady(
   @Override
   public Verdict check(NodeQueries nodeQueries) {
     return Verdict.of(
-        ObjectRow.list(nodeQueries, controlPlane, kind, namespace, "", Workload.PATHS),
+        ObjectRows.list(nodeQueries, controlPlane, kind, namespace, "", Workload.PATHS),
         rows ->
             rows.stream()
-                .filter(row -> row.text(ObjectRow.NAME).equals(workload))
+                .filter(row -> row.name().equals(workload))
                 .findFirst()
                 .map(row -> evaluate(new Workload(row), nodeQueries))
                 .orElseGet(() -> new Verdict.NotYet(workload + " does not exist yet")));

@@ -1,11 +1,16 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.POD_IP;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionHealth;
 import io.groundwork.agent.query.BrokerSet;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.MetadataSource;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.IpAddresses;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -16,8 +21,6 @@ import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +31,7 @@ record OtherPodsInSync(
     Host controlPlaneHost, StatefulService service, @Nullable Integer firstNodePort, Host node)
     implements BrokerGate {
   private static final int QUERY_MILLIS = 30_000;
-  private static final Pattern POD = Pattern.compile("(?m)^\\S+-([0-9]{1,6})\t(\\S+)\t?(\\S*)$");
-  private static final List<String> COLUMNS =
-      List.of(".metadata.name", ".spec.nodeName", ".status.podIP");
+  private static final List<String> COLUMNS = List.of(NAME, NODE, POD_IP);
 
   @Override
   public String controlPlane() {
@@ -58,21 +59,25 @@ record OtherPodsInSync(
     String selector = StatefulService.selector(service.name());
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, QUERY_MILLIS);
-    return Verdict.of(nodeQueries.ask(controlPlane(), query), pods -> check(pods, nodeQueries));
+    return Verdict.of(
+        nodeQueries.ask(controlPlane(), query), pods -> check(query.rows(pods), nodeQueries));
   }
 
-  private Verdict check(Answer.Text pods, NodeQueries nodeQueries) {
+  private Verdict check(List<ObjectRow> pods, NodeQueries nodeQueries) {
     List<Integer> ids = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (MatchResult pod : POD.matcher(pods.text()).results().toList()) {
-      int id = Integer.parseInt(pod.group(1));
-      if (pod.group(2).equals(KubernetesCluster.nodeName(node))) {
+    for (ObjectRow pod : pods) {
+      if (!pod.has(NODE) || !pod.name().matches(".+-[0-9]{1,6}")) {
+        continue;
+      }
+      int id = Integer.parseInt(pod.name().substring(pod.name().lastIndexOf('-') + 1));
+      if (pod.node().equals(KubernetesCluster.nodeName(node))) {
         ids.add(id);
       } else if (firstNodePort != null) {
         // Every node forwards the ports of all brokers.
         others.add(IpAddresses.endpoint(controlPlaneHost.address(), firstNodePort + id));
-      } else if (!pod.group(3).isEmpty()) {
-        others.add(IpAddresses.endpoint(pod.group(3), KubernetesKafka.EXTERNAL_PORT));
+      } else if (pod.has(POD_IP)) {
+        others.add(IpAddresses.endpoint(pod.text(POD_IP), KubernetesKafka.EXTERNAL_PORT));
       }
     }
     if (ids.isEmpty()) {

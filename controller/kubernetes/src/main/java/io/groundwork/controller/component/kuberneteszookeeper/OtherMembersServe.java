@@ -1,8 +1,12 @@
 package io.groundwork.controller.component.kuberneteszookeeper;
 
-import io.groundwork.agent.query.Answer;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.POD_IP;
+
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
@@ -18,8 +22,7 @@ import java.util.List;
 record OtherMembersServe(String controlPlane, StatefulService service, Host node)
     implements EnsembleGate {
   private static final int QUERY_MILLIS = 15_000;
-  private static final List<String> COLUMNS =
-      List.of(".metadata.name", ".spec.nodeName", ".status.podIP");
+  private static final List<String> COLUMNS = List.of(NAME, NODE, POD_IP);
 
   @Override
   public String name() {
@@ -36,27 +39,28 @@ record OtherMembersServe(String controlPlane, StatefulService service, Host node
     String selector = StatefulService.selector(service.name());
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects("pods", service.namespace(), selector, COLUMNS, QUERY_MILLIS);
-    return Verdict.of(nodeQueries.ask(controlPlane, query), table -> check(table, nodeQueries));
+    return Verdict.of(
+        nodeQueries.ask(controlPlane, query), table -> check(query.rows(table), nodeQueries));
   }
 
-  private Verdict check(Answer.Text table, NodeQueries nodeQueries) {
-    List<String[]> pods =
-        table.text().lines().map(line -> (line + "\t\t").split("\t", -1)).toList();
-    List<String[]> others =
-        pods.stream().filter(pod -> !pod[1].equals(KubernetesCluster.nodeName(node))).toList();
+  private Verdict check(List<ObjectRow> pods, NodeQueries nodeQueries) {
+
+    List<ObjectRow> others =
+        pods.stream().filter(pod -> !pod.node().equals(KubernetesCluster.nodeName(node))).toList();
     if (others.size() == pods.size()) {
       return new Verdict.Pass("no member runs there");
     }
     int port = service.container().ports().get(0).number();
-    for (String[] pod : others) {
-      if (pod[2].isEmpty()) {
-        return new Verdict.NotYet(pod[0] + " does not run");
+    for (ObjectRow pod : others) {
+      if (!pod.has(POD_IP)) {
+        return new Verdict.NotYet(pod.name() + " does not run");
       }
       SrvrReply reply =
           SrvrReply.of(
-              nodeQueries.ask(controlPlane, new NodeQuery.Srvr(pod[2], port, false, QUERY_MILLIS)));
+              nodeQueries.ask(
+                  controlPlane, new NodeQuery.Srvr(pod.text(POD_IP), port, false, QUERY_MILLIS)));
       if (!reply.isServing()) {
-        return new Verdict.NotYet(pod[0] + " does not serve: " + reply.why());
+        return new Verdict.NotYet(pod.name() + " does not serve: " + reply.why());
       }
     }
     return new Verdict.Pass(

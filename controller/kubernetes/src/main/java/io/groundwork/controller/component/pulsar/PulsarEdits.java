@@ -1,5 +1,10 @@
 package io.groundwork.controller.component.pulsar;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.REPLICAS;
+
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.Quantity;
@@ -9,28 +14,25 @@ import tools.jackson.databind.JsonNode;
 
 /** Refuses edits of the inventory that the installed Pulsar cannot follow without losing data. */
 record PulsarEdits(PulsarValues values) {
-  private static final List<String> COLUMNS =
-      List.of(
-          ".metadata.namespace",
-          ".metadata.name",
-          ".spec.replicas",
-          ".metadata.labels.cluster",
-          ".spec.volumeClaimTemplates[*].spec.resources.requests.storage");
+  private static final String CLUSTER = ".metadata.labels.cluster";
+  private static final String SIZES =
+      ".spec.volumeClaimTemplates[*].spec.resources.requests.storage";
+  private static final List<String> COLUMNS = List.of(NAMESPACE, NAME, REPLICAS, CLUSTER, SIZES);
 
   void check(ClusterObjects objects, Findings findings) {
     PulsarSettings settings = values.settings();
-    for (List<String> row : objects.rows("statefulsets", COLUMNS)) {
-      if (!row.get(0).equals(settings.namespace())) {
+    for (ObjectRow row : objects.rows("statefulsets", COLUMNS)) {
+      if (!row.namespace().equals(settings.namespace())) {
         continue;
       }
-      if (row.get(1).equals(PulsarValues.RELEASE + "-zookeeper")) {
-        members(Integer.parseInt(row.get(2)), findings);
-        clusterName(row.get(3), findings);
-        sizes("zookeeper_size", row.get(4), List.of(settings.zookeeperSize()), findings);
-      } else if (row.get(1).equals(PulsarValues.RELEASE + "-bookie")) {
-        bookies(Integer.parseInt(row.get(2)), findings);
+      if (row.name().equals(PulsarValues.RELEASE + "-zookeeper")) {
+        members(row.number(REPLICAS), findings);
+        clusterName(row.text(CLUSTER), findings);
+        sizes("zookeeper_size", row.text(SIZES), List.of(settings.zookeeperSize()), findings);
+      } else if (row.name().equals(PulsarValues.RELEASE + "-bookie")) {
+        bookies(row.number(REPLICAS), findings);
         List<Quantity> wanted = List.of(settings.journalSize(), settings.ledgersSize());
-        sizes("journal_size and ledgers_size", row.get(4), wanted, findings);
+        sizes("journal_size and ledgers_size", row.text(SIZES), wanted, findings);
       }
     }
   }

@@ -1,8 +1,13 @@
 package io.groundwork.controller.component.pulsar;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.POD_IP;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.Verdict;
@@ -46,27 +51,25 @@ record PulsarPods(String controlPlane, String namespace) {
   /** Returns the verdict on the pods of a service, once all of them have an address. */
   Verdict judge(NodeQueries nodeQueries, String service, Function<List<Pod>, Verdict> judge) {
     String port = service.equals("proxy") ? "sts-http" : "http";
-    List<String> columns =
-        List.of(
-            ".metadata.name",
-            ".spec.nodeName",
-            ".status.podIP",
-            ".spec.containers[*].ports[?(@.name==\"" + port + "\")].containerPort");
-    QueryResult<Answer.Text> table =
-        nodeQueries.ask(
-            controlPlane,
-            new KubernetesQuery.Objects(
-                "pods", namespace, selector(service), columns, KUBECTL_MILLIS));
+    String number = ".spec.containers[*].ports[?(@.name==\"" + port + "\")].containerPort";
+    var query =
+        new KubernetesQuery.Objects(
+            "pods",
+            namespace,
+            selector(service),
+            List.of(NAME, NODE, POD_IP, number),
+            KUBECTL_MILLIS);
+    QueryResult<Answer.Text> table = nodeQueries.ask(controlPlane, query);
     if (!table.isAnswered()) {
       return Verdict.closed(table);
     }
     List<Pod> pods = new ArrayList<>();
-    for (String line : table.answer().text().lines().toList()) {
-      String[] cells = line.split("[\t ]", -1);
-      if (cells.length < columns.size() || cells[2].isEmpty() || !cells[3].matches("[0-9]{1,5}")) {
-        return new Verdict.NotYet(cells[0] + " has no address with a port called " + port);
+    for (ObjectRow pod : query.rows(table.answer())) {
+      String first = pod.words(number).stream().findFirst().orElse("");
+      if (!pod.has(POD_IP) || !first.matches("[0-9]{1,5}")) {
+        return new Verdict.NotYet(pod.name() + " has no address with a port called " + port);
       }
-      pods.add(new Pod(cells[0], cells[1], cells[2], Integer.parseInt(cells[3])));
+      pods.add(new Pod(pod.name(), pod.node(), pod.text(POD_IP), Integer.parseInt(first)));
     }
     return pods.isEmpty() ? new Verdict.NotYet(name(service) + " has no pods") : judge.apply(pods);
   }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.hosts;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -114,7 +115,7 @@ class DroppedRolesTest {
   }
 
   private static NodeQueries statefulSets(String rows) {
-    return (host, query) -> new Answer.Text(rows);
+    return (host, query) -> listOf(rows);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.Fact;
@@ -107,11 +108,10 @@ class ExposureTest {
 
     assertThat(gate.check((host, query) -> new Answer.Failure("refused", false)))
         .isInstanceOf(Verdict.NotYet.class);
-    assertThat(gate.check((host, query) -> new Answer.Text("kafka\t\nkafka-0-external\t30092")))
+    assertThat(gate.check((host, query) -> listOf("kafka\t\nkafka-0-external\t30092")))
         .isInstanceOfSatisfying(
             Verdict.Never.class, never -> assertThat(never.why()).contains("node_port: 30092"));
-    assertThat(gate.check((host, query) -> new Answer.Text("kafka\t")))
-        .isInstanceOf(Verdict.Pass.class);
+    assertThat(gate.check((host, query) -> listOf("kafka\t"))).isInstanceOf(Verdict.Pass.class);
 
     clusterHas();
     assertThat(cluster.gates(KAFKA)).noneMatch(NodePortServices.class::isInstance);

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import java.time.Instant;
@@ -80,19 +81,29 @@ public final class FakeApiServer implements NodeQueries {
         : new Answer.Numeric(START.plusSeconds(100).toEpochMilli());
   }
 
+  /**
+   * Checks whether a query is for the pods, nodes and budgets of a drain's forecast, or for claims.
+   */
+  public static boolean isOfForecast(KubernetesQuery.Objects list) {
+    return list.kind().matches("poddisruptionbudgets|persistentvolumes")
+        || list.columns().contains(ObjectRow.LABELS)
+        || list.columns().contains(".spec.volumes[*].persistentVolumeClaim.claimName");
+  }
+
   private Answer table(String kinds, List<String> columns) {
     return new Answer.Text(
         objects.stream()
             .filter(each -> each.path("kind").asString("").toLowerCase(Locale.ROOT).matches(kinds))
             .map(each ->
-                columns.stream().map(path -> cell(each, path)).collect(Collectors.joining("\t")))
+                ObjectRow.BEGIN
+                    + "\t"
+                    + columns.stream()
+                        .map(path -> cell(each, path))
+                        .collect(Collectors.joining("\t")))
             .collect(Collectors.joining("\n")));
   }
 
   private static String cell(JsonNode object, String path) {
-    if (path.startsWith("\"")) {
-      return path.replace("\"", "");
-    }
     Stream<JsonNode> found = Stream.of(object);
     for (MatchResult step : STEP.matcher(path).results().toList()) {
       found = found.flatMap(node -> follow(node, step));

@@ -1,10 +1,12 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.HelmChart;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
@@ -183,8 +185,7 @@ class UserChartTest {
     String record =
         Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
     NodeQueries queries =
-        (host, query) ->
-            new Answer.Text(query.equals(ChartRevision.query("lb")) ? revisions : record);
+        (host, query) -> listOf(query.equals(ChartRevision.query("lb")) ? revisions : record);
     var changes = new LiveCheck.Changes(Map.of(release(), Drift.NONE), (a, b) -> true, queries);
     var checks = PlanContextBuilder.component(component).liveChecks(cluster.planContext());
     return Findings.of(findings -> checks.run(LiveCheck.CHANGES, changes, findings));
@@ -209,16 +210,13 @@ class UserChartTest {
         Map.of(
             KubernetesQuery.ObjectsOfRelease.HOOK, "pre-upgrade",
             ObjectRow.CREATED, created,
-            Workload.KIND, "Pod",
+            ObjectRow.KIND, "Pod",
             ObjectRow.NAMESPACE, "net",
             ObjectRow.NAME, "migrate",
             ObjectRow.STATUS, "{\"phase\":\"Pending\",\"conditions\":[{\"message\":\"no node\"}]}");
     List<String> cells = ChartReady.PATHS.stream().map(path -> pod.getOrDefault(path, "")).toList();
     Verdict verdict =
-        check(
-            "pending-upgrade",
-            new Answer.Failure("running", false),
-            "@object\t" + String.join("\t", cells));
+        check("pending-upgrade", new Answer.Failure("running", false), String.join("\t", cells));
     assertThat(verdict.why().contains("Pod net/migrate is Pending: no node")).isEqualTo(isNamed);
   }
 
@@ -231,7 +229,6 @@ class UserChartTest {
     return gate.check((host, query) ->
         query instanceof KubernetesQuery.HelmEnded
             ? helm
-            : new Answer.Text(
-                query.equals(ChartRevision.query("lb")) ? OURS.formatted(status) : hooks));
+            : listOf(query.equals(ChartRevision.query("lb")) ? OURS.formatted(status) : hooks));
   }
 }

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubernetes;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -32,16 +33,15 @@ class VolumeEditTest {
   private final NodeQueries nodeQueries =
       (host, query) -> {
         if (query instanceof KubernetesQuery.Objects objects) {
-          if (objects
-              .columns()
-              .equals(ObjectRow.columns(objects.columns().stream().skip(1).toList()))) {
+          if (FakeApiServer.isOfForecast(objects)
+              && !objects.columns().contains(".spec.storageClassName")) {
             return api.send(host, objects);
           }
           String service =
               objects.columns().contains(".spec.replicas")
                   ? "kafka\tkafka\t" + pods
                   : "kafka\tkafka";
-          return new Answer.Text(objects.kind().equals("statefulsets") ? service + "\n" : volumes);
+          return listOf(objects.kind().equals("statefulsets") ? service + "\n" : volumes);
         }
         return query instanceof KubernetesQuery.Read
             ? new Answer.Text(

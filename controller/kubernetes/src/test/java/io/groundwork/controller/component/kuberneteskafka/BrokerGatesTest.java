@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -50,7 +51,7 @@ class BrokerGatesTest {
                   "alone", 0, leader, List.of(1), List.of(), List.of(), List.of(), List.of(0L))));
     }
     return query instanceof KubernetesQuery.Objects
-        ? new Answer.Text(pods)
+        ? listOf(pods)
         : query instanceof KafkaQuery.Registry
             ? new ClusterAnswer.Registry(registry, 1)
             : new Answer.Text("proved");
@@ -169,7 +170,7 @@ class BrokerGatesTest {
             counter.add(0, List.of(new Answer.PartitionReplicas("t", 0, List.of(0, 1, 2), inSync)));
             return new Answer.Partitions(List.of(0, 1, 2), 0, List.of(0, 1, 2), counter.counts());
           }
-          return new Answer.Text(pods);
+          return listOf(pods);
         });
   }
 

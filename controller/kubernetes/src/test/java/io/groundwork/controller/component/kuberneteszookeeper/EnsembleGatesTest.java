@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kuberneteszookeeper;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -23,7 +24,7 @@ class EnsembleGatesTest {
   private Answer answer(String host, NodeQuery<?> query) {
     assertThat(host).isEqualTo("cp1");
     if (query instanceof KubernetesQuery.Objects) {
-      return new Answer.Text(
+      return listOf(
           "zookeeper-0\t10.244.1.5\t10.9.0.11\nzookeeper-1\t10.244.2.5\t10.9.0.12\n"
               + "zookeeper-2\t10.244.3.5\t10.9.0.13");
     }
@@ -74,9 +75,7 @@ class EnsembleGatesTest {
           if (query instanceof NodeQuery.Srvr srvr && !modes.containsKey(srvr.host())) {
             return new Answer.Failure("connection refused", false);
           }
-          return query instanceof KubernetesQuery.Objects
-              ? new Answer.Text(pods)
-              : answer(host, query);
+          return query instanceof KubernetesQuery.Objects ? listOf(pods) : answer(host, query);
         });
   }
 

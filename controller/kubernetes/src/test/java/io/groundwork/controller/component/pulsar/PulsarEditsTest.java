@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.pulsar;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.fixture.FindingText;
@@ -26,7 +26,7 @@ class PulsarEditsTest {
             .formatted(pods);
     NodeQueries nodeQueries =
         (host, query) ->
-            new Answer.Text(
+            listOf(
                 query instanceof KubernetesQuery.Objects objects
                         && objects.kind().equals("statefulsets")
                     ? statefulSets

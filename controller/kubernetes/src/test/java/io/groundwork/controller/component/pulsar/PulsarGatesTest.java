@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.pulsar;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -46,7 +47,7 @@ class PulsarGatesTest implements NodeTrials {
     KubernetesQuery.Objects objects = (KubernetesQuery.Objects) query;
     if (objects.columns().contains(".status.podIP")) {
       String name = "pulsar-" + objects.selector().replaceFirst(".*component=", "");
-      return new Answer.Text(
+      return listOf(
           "%s-0\tw1\t10.244.1.5\t8080\n%s-1\tw2\t%s\t8080".formatted(name, name, secondAddress));
     }
     String counts =

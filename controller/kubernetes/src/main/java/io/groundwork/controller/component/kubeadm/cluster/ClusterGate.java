@@ -1,7 +1,7 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -41,26 +41,17 @@ interface ClusterGate extends Gate {
     return new Suspect(controlPlane, KUBELET, KubernetesCluster.API_PORT, "/var/lib/etcd");
   }
 
-  /** Returns the verdict on the objects of a kind, of which each has a value for each column. */
+  /** Returns the verdict on the objects of a kind, with these fields of each. */
   default Verdict evaluate(
       NodeQueries nodeQueries,
       String kind,
       String selector,
       List<String> columns,
-      Function<List<List<String>>, Verdict> evaluation) {
+      Function<List<ObjectRow>, Verdict> evaluation) {
     KubernetesQuery.Objects query =
         new KubernetesQuery.Objects(kind, SYSTEM, selector, columns, KUBECTL_MILLIS);
     return Verdict.of(
-        nodeQueries.ask(controlPlane(), query), table -> evaluation.apply(rows(table, columns)));
-  }
-
-  /** The last values of a line may be missing. */
-  static List<List<String>> rows(Answer.Text table, List<String> columns) {
-    return table
-        .text()
-        .lines()
-        .map(line -> List.of((line + "\t".repeat(columns.size())).split("\t", -1)))
-        .toList();
+        nodeQueries.ask(controlPlane(), query), table -> evaluation.apply(query.rows(table)));
   }
 
   /** Joins the reasons why a gate is closed. */

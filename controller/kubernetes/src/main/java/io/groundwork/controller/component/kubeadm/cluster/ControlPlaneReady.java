@@ -1,5 +1,9 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -13,11 +17,8 @@ import java.util.List;
  * plane run there, too.
  */
 record ControlPlaneReady(Host node) implements ClusterGate {
-  private static final List<String> COLUMNS =
-      List.of(
-          ".spec.nodeName",
-          ".metadata.labels.component",
-          ".status.conditions[?(@.type==\"Ready\")].status");
+  private static final String COMPONENT = ".metadata.labels.component";
+  private static final List<String> COLUMNS = List.of(NODE, COMPONENT, READY);
 
   @Override
   public String name() {
@@ -34,11 +35,11 @@ record ControlPlaneReady(Host node) implements ClusterGate {
     return evaluate(nodeQueries, "pods", "tier=control-plane", COLUMNS, this::evaluate);
   }
 
-  private Verdict evaluate(List<List<String>> pods) {
+  private Verdict evaluate(List<ObjectRow> pods) {
     List<String> missing = new ArrayList<>(PreflightRules.MANIFESTS);
-    for (List<String> pod : pods) {
-      if (pod.get(0).equals(KubeNode.nodeName(node)) && pod.get(2).equals("True")) {
-        missing.remove(pod.get(1));
+    for (ObjectRow pod : pods) {
+      if (pod.node().equals(KubeNode.nodeName(node)) && pod.isReady()) {
+        missing.remove(pod.text(COMPONENT));
       }
     }
     return missing.isEmpty()

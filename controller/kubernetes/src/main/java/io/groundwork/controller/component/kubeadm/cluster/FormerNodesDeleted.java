@@ -3,6 +3,7 @@ package io.groundwork.controller.component.kubeadm.cluster;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Step;
@@ -53,7 +54,7 @@ final class FormerNodesDeleted implements Step {
   @Override
   public Verdict run(NodeChanges nodeChanges) {
     return Verdict.of(
-        values(nodeChanges, "nodes", "", NodesReady.COLUMNS.get(1)),
+        values(nodeChanges, "nodes", "", ObjectRow.READY),
         ready ->
             Verdict.of(
                 values(nodeChanges, "leases", "kube-node-lease", ".spec.renewTime"),
@@ -89,16 +90,13 @@ final class FormerNodesDeleted implements Step {
   /** Returns one value of each object, by its name. */
   private QueryResult<Map<String, String>> values(
       NodeQueries nodeQueries, String kind, String namespace, String column) {
+    var query =
+        new KubernetesQuery.Objects(
+            kind, namespace, "", List.of(ObjectRow.NAME, column), ClusterGate.KUBECTL_MILLIS);
     return nodeQueries
-        .ask(
-            controlPlane,
-            new KubernetesQuery.Objects(
-                kind, namespace, "", List.of(".metadata.name", column), ClusterGate.KUBECTL_MILLIS))
+        .ask(controlPlane, query)
         .map(table ->
-            table
-                .text()
-                .lines()
-                .map(line -> (line + "\t").split("\t", -1))
-                .collect(Collectors.toMap(row -> row[0], row -> row[1])));
+            query.rows(table).stream()
+                .collect(Collectors.toMap(ObjectRow::name, row -> row.text(column))));
   }
 }

@@ -1,6 +1,11 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
@@ -12,15 +17,10 @@ import java.util.List;
 
 /** Passes when each node has pulled each {@code test_image}, for a pod that starts no program. */
 record ImagesPulled(String controlPlane, List<String> pods) implements ClusterGate, TrialGate {
-  private static final String STATUS = ".status.containerStatuses[0].";
-  private static final List<String> COLUMNS =
-      List.of(
-          ".spec.nodeName",
-          STATUS + "imageID",
-          STATUS + "state.waiting.reason",
-          STATUS + "state.waiting.message",
-          ".metadata.deletionTimestamp",
-          ".metadata.name");
+  private static final String IMAGE = ".status.containerStatuses[0].imageID";
+  private static final String REASON = ".status.containerStatuses[0].state.waiting.reason";
+  private static final String MESSAGE = ".status.containerStatuses[0].state.waiting.message";
+  private static final List<String> COLUMNS = List.of(NAME, NODE, DELETED, IMAGE, REASON, MESSAGE);
   private static final String POD =
       """
       apiVersion: v1
@@ -72,16 +72,16 @@ record ImagesPulled(String controlPlane, List<String> pods) implements ClusterGa
         : Verdict.of(trials.attempt(controlPlane, deletion), done -> verdict);
   }
 
-  private Verdict pulled(List<List<String>> rows) {
+  private Verdict pulled(List<ObjectRow> rows) {
     int pulled = 0;
-    for (List<String> row : rows) {
+    for (ObjectRow row : rows) {
       // Pods of an earlier check may be left, or still be ending.
-      if (row.get(4).isEmpty() && pods.stream().anyMatch(pod -> pod.contains(row.get(5) + ","))) {
-        if (row.get(2).contains("Image")) {
+      if (!row.has(DELETED) && pods.stream().anyMatch(pod -> pod.contains(row.name() + ","))) {
+        if (row.text(REASON).contains("Image")) {
           return new Verdict.Never(
-              row.get(0) + ": " + row.get(3) + ". Correct kubeadm.registries.");
+              row.node() + ": " + row.text(MESSAGE) + ". Correct kubeadm.registries.");
         }
-        pulled += row.get(1).isEmpty() ? 0 : 1;
+        pulled += row.has(IMAGE) ? 1 : 0;
       }
     }
     String count = pulled + " of " + pods.size() + " pulls";

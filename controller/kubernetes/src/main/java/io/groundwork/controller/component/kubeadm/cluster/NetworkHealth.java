@@ -1,9 +1,17 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.NAMESPACE;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
@@ -33,13 +41,8 @@ public record NetworkHealth(
   /** kubeadm gives the DNS service this address of the services' network. */
   private static final int DNS_INDEX = 10;
 
-  private static final List<String> POD =
-      List.of(
-          ".status.conditions[?(@.type==\"Ready\")].status",
-          ".spec.nodeName",
-          ".status.phase",
-          ".status.containerStatuses[*].state.waiting.reason",
-          ".metadata.deletionTimestamp");
+  private static final String WAITING = ".status.containerStatuses[*].state.waiting.reason";
+  private static final List<String> POD = List.of(READY, NODE, PHASE, WAITING, DELETED);
 
   /** Checks a node that has joined. */
   public void checkNode(Host host, Findings findings) {
@@ -131,11 +134,16 @@ public record NetworkHealth(
         || !cluster.canBeAsked(planContext)) {
       return;
     }
-    List<String> columns = List.of(".metadata.namespace", ".metadata.name");
+    List<String> columns = List.of(NAMESPACE, NAME);
     var query = new KubernetesQuery.Objects("networkpolicies", "", "", columns, CHECK_MILLIS);
-    String policies =
-        nodeQueries.ask(cluster.controlPlane().name(), query).mapOrElse(Answer.Text::text, "");
-    if (!policies.isBlank()) {
+    List<String> policies =
+        nodeQueries
+            .ask(cluster.controlPlane().name(), query)
+            .mapOrElse(query::rows, List.<ObjectRow>of())
+            .stream()
+            .map(policy -> policy.namespace() + "/" + policy.name())
+            .toList();
+    if (!policies.isEmpty()) {
       Host accepting =
           cluster.controlPlanes().stream()
               .filter(KubeadmChecklist.NETWORK_POLICY::isAcceptedBy)
@@ -145,8 +153,7 @@ public record NetworkHealth(
           findings,
           accepting,
           KubeadmChecklist.NETWORK_POLICY,
-          "NetworkPolicy without effect: "
-              + Format.shortList(policies.replace('\t', '/').lines().toList()),
+          "NetworkPolicy without effect: " + Format.shortList(policies),
           "the default pod network lets every pod reach every other",
           "Delete the policies. To enforce them, create the cluster with Calico or Cilium as kubeadm.cluster.network.");
     }
@@ -154,11 +161,10 @@ public record NetworkHealth(
 
   private void checkDnsPods(Findings findings) {
     Host asked = cluster.controlPlane();
-    QueryResult<Answer.Text> table =
-        nodeQueries.ask(
-            asked.name(),
-            new KubernetesQuery.Objects(
-                "pods", ClusterGate.SYSTEM, "k8s-app=kube-dns", POD, ClusterGate.KUBECTL_MILLIS));
+    var query =
+        new KubernetesQuery.Objects(
+            "pods", ClusterGate.SYSTEM, "k8s-app=kube-dns", POD, ClusterGate.KUBECTL_MILLIS);
+    QueryResult<Answer.Text> table = nodeQueries.ask(asked.name(), query);
     String next = "Run: kubectl -n kube-system describe deployments,pods -l k8s-app=kube-dns";
     if (!table.isAnswered()) {
       findings.add(
@@ -171,13 +177,13 @@ public record NetworkHealth(
       return;
     }
     // Evicted and ending pods stay in the list after they were replaced.
-    List<List<String>> pods =
-        ClusterGate.rows(table.answer(), POD).stream()
-            .filter(
-                pod -> !Set.of("Failed", "Succeeded").contains(pod.get(2)) && pod.get(4).isEmpty())
+    List<ObjectRow> pods =
+        query.rows(table.answer()).stream()
+            .filter(pod ->
+                !Set.of("Failed", "Succeeded").contains(pod.text(PHASE)) && !pod.has(DELETED))
             .toList();
     List<String> waiting =
-        pods.stream().filter(pod -> !pod.get(0).equals("True")).map(NetworkHealth::state).toList();
+        pods.stream().filter(pod -> !pod.isReady()).map(NetworkHealth::state).toList();
     int ready = pods.size() - waiting.size();
     Level level = ready == 0 ? Level.ERROR : waiting.isEmpty() ? Level.PASS : Level.WARNING;
     String seen = ready + " of " + Format.count(pods.size(), "pod") + " of CoreDNS ready";
@@ -192,9 +198,9 @@ public record NetworkHealth(
             false));
   }
 
-  private static String state(List<String> pod) {
-    return pod.get(1).isEmpty()
+  private static String state(ObjectRow pod) {
+    return pod.node().isEmpty()
         ? "not scheduled"
-        : (pod.get(3).isEmpty() ? "not ready" : pod.get(3)) + " on " + pod.get(1);
+        : (pod.has(WAITING) ? pod.text(WAITING) : "not ready") + " on " + pod.node();
   }
 }

@@ -1,8 +1,15 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.CORDONED;
+import static io.groundwork.agent.query.objects.ObjectRow.DRAIN;
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+import static io.groundwork.agent.query.objects.ObjectRow.READY_MESSAGE;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.RebootQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HostDrain;
 import io.groundwork.controller.component.NodeQueries;
@@ -47,12 +54,12 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
 
   @Override
   public boolean isBegun(NodeQueries nodeQueries) {
-    var columns =
-        List.of(".metadata.name", ".spec.unschedulable", ".metadata.annotations.groundwork-drain");
+    var columns = List.of(NAME, CORDONED, DRAIN);
     var query = new KubernetesQuery.Objects("nodes", "", "", columns, ATTEMPT_MILLIS);
     var nodes = nodeQueries.ask(cluster.controlPlane().name(), query);
     return nodes.isAnswered()
-        && nodes.answer().text().lines().anyMatch(row -> row.matches(name() + "\ttrue\t.+"));
+        && query.rows(nodes.answer()).stream()
+            .anyMatch(row -> row.name().equals(name()) && row.isCordoned() && row.has(DRAIN));
   }
 
   /** The nodes of the round need not be healthy: their maintenance may be the repair. */
@@ -108,9 +115,8 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
    * reboot, the cluster still shows the last report from before it.
    */
   private record NodeReturned(String controlPlane, Host node) implements ClusterGate {
-    private static final String READY = ".status.conditions[?(@.type==\"Ready\")].";
-    private static final List<String> COLUMNS =
-        List.of(".metadata.name", ".status.nodeInfo.bootID", READY + "status", READY + "message");
+    private static final String BOOT = ".status.nodeInfo.bootID";
+    private static final List<String> COLUMNS = List.of(NAME, BOOT, READY, READY_MESSAGE);
 
     @Override
     public String name() {
@@ -140,15 +146,15 @@ public record NodeDrain(KubernetesCluster cluster, Host node) implements HostDra
       return verdict instanceof Verdict.Never ? new Verdict.NotYet(verdict.why()) : verdict;
     }
 
-    private Verdict evaluate(List<List<String>> rows, String boot) {
-      for (List<String> row : rows) {
-        if (row.get(0).equals(KubeNode.nodeName(node))) {
-          if (!row.get(1).equals(boot)) {
+    private Verdict evaluate(List<ObjectRow> rows, String boot) {
+      for (ObjectRow row : rows) {
+        if (row.name().equals(KubeNode.nodeName(node))) {
+          if (!row.text(BOOT).equals(boot)) {
             return new Verdict.NotYet("its kubelet has not reported since the boot");
           }
-          return row.get(2).equals("True")
+          return row.isReady()
               ? new Verdict.Pass("reported in this boot")
-              : new Verdict.NotYet("not ready: " + row.get(3));
+              : new Verdict.NotYet("not ready: " + row.text(READY_MESSAGE));
         }
       }
       return new Verdict.NotYet("the cluster does not list it");

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.NodeQueries;
@@ -10,16 +11,11 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Determines the taints of nodes, and whether they admit a pod without tolerations. */
 public final class NodeTaints {
-  static final List<String> COLUMNS = List.of(".metadata.name", ".spec.taints");
-
-  /** A taint with the effect NoSchedule or NoExecute, in kubectl's JSON. */
-  private static final Pattern REPELLING =
-      Pattern.compile("\"effect\":\"No\\w+\",\"key\":\"([^\"]+)");
+  static final List<String> COLUMNS = List.of(ObjectRow.NAME, ObjectRow.TAINTS);
 
   /** Begins the taints of a node that is cordoned or unhealthy. */
   private static final String OF_CONDITION = "node.kubernetes.io/";
@@ -45,8 +41,11 @@ public final class NodeTaints {
   /**
    * Returns the keys of the taints that keep ordinary pods away, from a row of {@link #COLUMNS}.
    */
-  static List<String> repelling(List<String> node) {
-    return REPELLING.matcher(node.get(1)).results().map(taint -> taint.group(1)).toList();
+  static List<String> repelling(ObjectRow node) {
+    return node.taints().stream()
+        .filter(taint -> !taint.effect().equals("PreferNoSchedule"))
+        .map(ObjectRow.Taint::key)
+        .toList();
   }
 
   /** Warns if no node takes ordinary pods. The gates report an API server that does not answer. */
@@ -59,10 +58,8 @@ public final class NodeTaints {
       return;
     }
     var query = new KubernetesQuery.Objects("nodes", "", "", COLUMNS, ClusterGate.KUBECTL_MILLIS);
-    List<List<String>> nodes =
-        nodeQueries
-            .ask(cluster.controlPlane().name(), query)
-            .mapOrElse(table -> ClusterGate.rows(table, COLUMNS), List.of());
+    List<ObjectRow> nodes =
+        nodeQueries.ask(cluster.controlPlane().name(), query).mapOrElse(query::rows, List.of());
     if (!nodes.isEmpty()
         && nodes.stream()
             .noneMatch(

@@ -1,5 +1,10 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.NAME;
+import static io.groundwork.agent.query.objects.ObjectRow.READY;
+import static io.groundwork.agent.query.objects.ObjectRow.READY_MESSAGE;
+
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -17,10 +22,8 @@ import java.util.TreeSet;
  */
 record NodesReady(String controlPlane, List<Host> nodes, boolean listedSuffices)
     implements ClusterGate {
-  private static final String READY = ".status.conditions[?(@.type==\"Ready\")].";
-  static final List<String> COLUMNS =
-      List.of(
-          ".metadata.name", READY + "status", ".status.nodeInfo.kubeletVersion", READY + "message");
+  static final String VERSION = ".status.nodeInfo.kubeletVersion";
+  static final List<String> COLUMNS = List.of(NAME, READY, VERSION, READY_MESSAGE);
 
   @Override
   public String name() {
@@ -45,21 +48,21 @@ record NodesReady(String controlPlane, List<Host> nodes, boolean listedSuffices)
     return evaluate(nodeQueries, "nodes", "", COLUMNS, this::evaluate);
   }
 
-  private Verdict evaluate(List<List<String>> rows) {
+  private Verdict evaluate(List<ObjectRow> rows) {
     List<String> problems = new ArrayList<>();
     TreeSet<String> versions = new TreeSet<>();
     for (Host node : nodes) {
-      List<String> row =
+      ObjectRow row =
           rows.stream()
-              .filter(each -> each.get(0).equals(KubeNode.nodeName(node)))
+              .filter(each -> each.name().equals(KubeNode.nodeName(node)))
               .findFirst()
-              .orElse(List.of());
-      if (row.isEmpty()) {
+              .orElse(null);
+      if (row == null) {
         problems.add("the cluster does not list " + node.name());
-      } else if (!listedSuffices && !row.get(1).equals("True")) {
-        problems.add(node.name() + " is not ready: " + row.get(3));
+      } else if (!listedSuffices && !row.isReady()) {
+        problems.add(node.name() + " is not ready: " + row.text(READY_MESSAGE));
       } else {
-        versions.add(row.get(2));
+        versions.add(row.text(VERSION));
       }
     }
     String count = nodes.size() == 1 ? "1 node" : nodes.size() + " nodes";

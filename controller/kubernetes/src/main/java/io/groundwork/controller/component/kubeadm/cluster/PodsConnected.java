@@ -1,8 +1,15 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.agent.query.objects.ObjectRow.DELETED;
+import static io.groundwork.agent.query.objects.ObjectRow.NODE;
+import static io.groundwork.agent.query.objects.ObjectRow.PHASE;
+import static io.groundwork.agent.query.objects.ObjectRow.POD_IP;
+import static io.groundwork.agent.query.objects.ObjectRow.UID;
+
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.NodeTrials;
 import io.groundwork.controller.component.TrialGate;
@@ -46,12 +53,15 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
           "pull image.*(not found|no such host|denied|[Uu]nauthorized)|failed to find plugin"
               + "|already has an IP address different|violates PodSecurity|denied (the )?request|failed quota");
 
-  private static final List<String> POD =
-      List.of(".spec.nodeName", ".metadata.uid", ".status.podIP", ".metadata.deletionTimestamp");
-  private static final String WAITING = ".status.containerStatuses[*].state.waiting.";
-  private static final List<String> CONTAINER =
-      List.of(".metadata.name", ".spec.nodeName", WAITING + "reason", WAITING + "message");
-  private static final List<String> EVENT = List.of(".type", ".involvedObject.uid", ".message");
+  private static final String REASON = ".status.containerStatuses[*].state.waiting.reason";
+  private static final String MESSAGE = ".status.containerStatuses[*].state.waiting.message";
+  private static final String SERVICE_IP = ".spec.clusterIP";
+  private static final String EVENT_TYPE = ".type";
+  private static final String EVENT_OBJECT = ".involvedObject.uid";
+  private static final String EVENT_MESSAGE = ".message";
+  private static final List<String> POD = List.of(NODE, UID, POD_IP, DELETED);
+  private static final List<String> CONTAINER = List.of(ObjectRow.NAME, NODE, REASON, MESSAGE);
+  private static final List<String> EVENT = List.of(EVENT_TYPE, EVENT_OBJECT, EVENT_MESSAGE);
 
   private static final String MANIFEST =
       """
@@ -143,15 +153,15 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
             nodeQueries,
             "services",
             "k8s-app=kube-dns",
-            List.of(".spec.clusterIP"),
+            List.of(SERVICE_IP),
             services -> connect(nodeQueries, services))
         : started;
   }
 
-  private Verdict awaitOrdinary(NodeQueries nodeQueries, List<List<String>> taints) {
+  private Verdict awaitOrdinary(NodeQueries nodeQueries, List<ObjectRow> taints) {
     List<String> names = nodes.stream().map(KubeNode::nodeName).toList();
     return taints.stream()
-            .anyMatch(row -> names.contains(row.get(0)) && NodeTaints.repelling(row).isEmpty())
+            .anyMatch(row -> names.contains(row.name()) && NodeTaints.repelling(row).isEmpty())
         ? await(nodeQueries, "deployment/" + ORDINARY)
         : new Verdict.Pass("no node admits it");
   }
@@ -169,7 +179,7 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
               nodeQueries,
               "daemonsets,replicasets,pods",
               "app=" + workload.split("/", 2)[1],
-              List.of(".metadata.uid", ".status.phase"),
+              List.of(UID, PHASE),
               objects -> explain(nodeQueries, objects, started.why()));
       if (verdict instanceof Verdict.Never || waited >= START_MILLIS) {
         return verdict;
@@ -178,11 +188,11 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
   }
 
   /** The events say why a pod does not start. Those of earlier checks stay for an hour. */
-  private Verdict explain(NodeQueries nodeQueries, List<List<String>> objects, String otherwise) {
+  private Verdict explain(NodeQueries nodeQueries, List<ObjectRow> objects, String otherwise) {
     List<String> waiting =
         objects.stream()
-            .filter(row -> !row.get(1).equals("Running"))
-            .map(row -> row.get(0))
+            .filter(row -> !row.text(PHASE).equals("Running"))
+            .map(row -> row.text(UID))
             .toList();
     return evaluate(
         nodeQueries,
@@ -191,9 +201,10 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
         EVENT,
         events -> {
           String why = otherwise;
-          for (List<String> event : events) {
-            if (event.get(0).equals("Warning") && waiting.contains(event.get(1))) {
-              why = event.get(2);
+          for (ObjectRow event : events) {
+            if (event.text(EVENT_TYPE).equals("Warning")
+                && waiting.contains(event.text(EVENT_OBJECT))) {
+              why = event.text(EVENT_MESSAGE);
               if (CERTAIN.matcher(why).find()) {
                 return new Verdict.Never("pods cannot start: " + why);
               }
@@ -203,11 +214,11 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
         });
   }
 
-  private Verdict connect(NodeQueries nodeQueries, List<List<String>> services) {
+  private Verdict connect(NodeQueries nodeQueries, List<ObjectRow> services) {
     if (services.isEmpty()) {
       return new Verdict.NotYet("the cluster has no DNS service");
     }
-    String dns = services.get(0).get(0);
+    String dns = services.getFirst().text(SERVICE_IP);
     return evaluate(nodeQueries, "pods", LABEL, POD, rows -> connect(nodeQueries, dns, rows));
   }
 
@@ -215,19 +226,27 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
    * Returns which pods of the cluster itself do not start, for example because a worker has no
    * image of kube-proxy. Empty if there are none.
    */
-  private static String failed(List<List<String>> pods) {
+  private static String failed(List<ObjectRow> pods) {
     return pods.stream()
-        .filter(pod -> !pod.get(2).matches("|ContainerCreating|PodInitializing"))
-        .map(pod -> "; " + pod.get(0) + " on " + pod.get(1) + ": " + pod.get(2) + ": " + pod.get(3))
+        .filter(pod -> !pod.text(REASON).matches("|ContainerCreating|PodInitializing"))
+        .map(pod ->
+            "; "
+                + pod.name()
+                + " on "
+                + pod.node()
+                + ": "
+                + pod.text(REASON)
+                + ": "
+                + pod.text(MESSAGE))
         .collect(Collectors.joining());
   }
 
-  private Verdict connect(NodeQueries nodeQueries, String dns, List<List<String>> rows) {
+  private Verdict connect(NodeQueries nodeQueries, String dns, List<ObjectRow> rows) {
     List<Pod> pods =
         rows.stream()
             // Pods of an earlier check may still be ending.
-            .filter(row -> row.get(3).isEmpty())
-            .map(row -> new Pod(row.get(0), row.get(1), row.get(2)))
+            .filter(row -> !row.has(DELETED))
+            .map(row -> new Pod(row.node(), row.text(UID), row.text(POD_IP)))
             .toList();
     for (Host node : nodes) {
       for (Pod pod : pods) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -65,17 +66,17 @@ final class UpgradeGates {
       return evaluate(nodeQueries, "nodes", "", NodesReady.COLUMNS, this::evaluate);
     }
 
-    private Verdict evaluate(List<List<String>> rows) {
-      for (List<String> row : rows) {
-        if (row.get(0).equals(KubeNode.nodeName(node))) {
-          if (!row.get(2)
+    private Verdict evaluate(List<ObjectRow> rows) {
+      for (ObjectRow row : rows) {
+        if (row.name().equals(KubeNode.nodeName(node))) {
+          if (!row.text(NodesReady.VERSION)
               .replaceFirst("[-+].*", "")
               .equals("v" + KubeNode.settings(node).version())) {
-            return new Verdict.NotYet("the node still reports " + row.get(2));
+            return new Verdict.NotYet("the node still reports " + row.text(NodesReady.VERSION));
           }
-          return row.get(1).equals("True")
-              ? new Verdict.Pass("ready with " + row.get(2))
-              : new Verdict.NotYet("not ready: " + row.get(3));
+          return row.isReady()
+              ? new Verdict.Pass("ready with " + row.text(NodesReady.VERSION))
+              : new Verdict.NotYet("not ready: " + row.text(ObjectRow.READY_MESSAGE));
         }
       }
       return new Verdict.NotYet("the cluster does not list it");

@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
@@ -21,7 +22,7 @@ class FormerNodesDeletedTest {
         new NodeChanges() {
           @Override
           public Answer send(String host, NodeQuery.ReadOnly<?> query) {
-            return new Answer.Text(
+            return listOf(
                 ((KubernetesQuery.Objects) query).kind().equals("nodes") ? nodes : leases);
           }
 

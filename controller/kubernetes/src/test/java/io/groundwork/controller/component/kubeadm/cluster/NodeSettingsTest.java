@@ -1,5 +1,6 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.FactRequest.PrivateFile;
@@ -237,7 +238,7 @@ class NodeSettingsTest {
               case KubernetesQuery.Read _ -> log;
               case KubernetesQuery.Objects objects when objects.kind().equals("networkpolicies") ->
                   new Answer.Text("");
-              default -> new Answer.Text("w1\tRunning\tkube-proxy-a\tkube-proxy");
+              default -> listOf("w1\tRunning\tkube-proxy-a\tkube-proxy");
             };
     LiveChecks checks = new KubeadmComponent().liveChecks(cluster.planContext());
     return FindingText.problems(

@@ -1,8 +1,8 @@
 package io.groundwork.controller.component.kubeadm.cluster;
 
+import static io.groundwork.controller.fixture.FakeKubernetesCluster.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.agent.query.Answer;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveCheck;
 import io.groundwork.controller.component.PlanContext;
@@ -24,7 +24,7 @@ class NodeTaintsTest {
 
   private static String warnings(String nodes) {
     PlanContext context = KubernetesMembers.of("1.34.3", "1.34.3").planContext();
-    FakeQueries answers = (host, query) -> new Answer.Text(nodes);
+    FakeQueries answers = (host, query) -> listOf(nodes);
     return Findings.of(findings ->
             new KubeadmComponent().liveChecks(context).run(LiveCheck.WORK, answers, findings))
         .all()

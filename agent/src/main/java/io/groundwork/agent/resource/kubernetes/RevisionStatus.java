@@ -1,0 +1,38 @@
+package io.groundwork.agent.resource.kubernetes;
+
+import io.groundwork.agent.query.objects.ObjectRow;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The states of a revision of a Helm release. */
+public enum RevisionStatus {
+  /** Helm's own state of this name, and any that a later helm adds. */
+  UNKNOWN,
+  DEPLOYED,
+  UNINSTALLED,
+  SUPERSEDED,
+  FAILED,
+  UNINSTALLING,
+  PENDING_INSTALL,
+  PENDING_UPGRADE,
+  PENDING_ROLLBACK;
+
+  /** The field of helm's Secret that has the state. */
+  static final String PATH = ".metadata.labels.status";
+
+  static RevisionStatus of(ObjectRow secret) {
+    return Stream.of(values())
+        .filter(each -> each.text().equals(secret.text(PATH)))
+        .findFirst()
+        .orElse(UNKNOWN);
+  }
+
+  /** Returns helm's word for it, such as {@code pending-upgrade}. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  public boolean isPending() {
+    return this == PENDING_INSTALL || this == PENDING_UPGRADE || this == PENDING_ROLLBACK;
+  }
+}
