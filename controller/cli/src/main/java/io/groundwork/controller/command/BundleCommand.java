@@ -1,5 +1,6 @@
 package io.groundwork.controller.command;
 
+import io.groundwork.controller.command.execution.BundleRunner;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.component.Bundle;
@@ -43,6 +44,8 @@ final class BundleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var selection = new Bundle.Selection(arch, images, skip);
-    return new CommandExecution(options, CommandKind.REPORT).collect(folder, selection);
+    return new CommandExecution(options, CommandKind.REPORT)
+        .runOffline(
+            (inventory, report) -> new BundleRunner(inventory, report).collect(folder, selection));
   }
 }

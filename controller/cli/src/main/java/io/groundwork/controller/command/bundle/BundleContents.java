@@ -15,7 +15,8 @@ import io.groundwork.controller.component.agent.AgentComponent;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ChartValues;
-import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
+import io.groundwork.controller.component.kubernetes.ImageSource;
+import io.groundwork.controller.component.kubernetes.UsesImages;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.runtime.RuntimeImage;
 import io.groundwork.inventory.Host;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,7 +61,7 @@ public record BundleContents(Inventory inventory, BundleFolder folder, Inventory
       for (KubernetesCluster cluster : KubernetesCluster.of(inventory).stream().toList()) {
         Path secrets = Files.createTempDirectory("groundwork-bundle");
         try {
-          images(new ImagePrograms(inventory, cluster, secrets), specs);
+          images(new ImagePrograms(inventory, cluster, secrets));
         } finally {
           RuntimeImage.delete(secrets);
         }
@@ -97,41 +99,63 @@ public record BundleContents(Inventory inventory, BundleFolder folder, Inventory
     return "sha256:" + ArchiveLocator.sha256(to);
   }
 
-  private void images(ImagePrograms programs, List<ArchiveSpec> specs) throws IOException {
+  private void images(ImagePrograms programs) throws IOException {
     KubernetesCluster cluster = programs.cluster();
     if (KubeNode.of(cluster.controlPlane(), Facts.NONE).usesDocker()) {
       folder.note("it has no images, because they cannot be imported into Docker");
       return;
-    } else if (!inventory.with("pulsar").isEmpty() && !folder.skips("pulsar")) {
-      String next = "Give pulsar.source as a path, its images with --image, and --skip pulsar.";
-      folder.fail(new InvalidInputException("pulsar", "its chart is not collected", next));
     }
     Set<String> images = new TreeSet<>(folder.index.selection().images());
-    String repository = cluster.settings().imageRepository();
-    images.addAll(list("Kubernetes " + cluster.version(), repository, programs::kubeadm));
-    inventory.with("kubeadm").forEach(it -> images.add(KubeNode.of(it, Facts.NONE).sandboxImage()));
-    for (var component : Components.of(inventory)) {
-      if (component instanceof KubernetesWorkload it) {
-        it.manifests(inventory)
-            .forEach(m -> images.addAll(ManifestText.images(m.name(), m.text())));
-      }
-    }
     Set<String> imported = new TreeSet<>();
-    for (ArchiveSpec spec : specs) {
-      String name = spec.component().replace("kubeadm.cluster.manifests.", "");
-      var entry = name.equals(spec.component()) ? null : cluster.settings().manifests().get(name);
-      Path file = file(spec).orElse(null);
-      if (file != null && spec.component().equals("kubeadm.cluster.images")) {
-        imported.addAll(ArchiveInfo.images(Files.newInputStream(file)));
-      } else if (file != null && spec.content() == ArchiveInfo.Content.MANIFEST) {
-        images.addAll(ManifestText.images(spec.shown(), ManifestText.read(spec, file)));
-      } else if (file != null && entry != null && !folder.skips(name)) {
-        String values = ChartValues.of(inventory, entry).withoutSecrets(inventory);
-        String input = ArchiveLocator.sha256(file) + cluster.version() + values;
-        images.addAll(list("the chart " + name, input, to -> programs.helm(name, entry, file, to)));
+    for (var component : Components.of(inventory)) {
+      if (component instanceof UsesImages user) {
+        for (ImageSource source : user.images(inventory)) {
+          (source instanceof ImageSource.ImageArchive ? imported : images)
+              .addAll(names(source, programs));
+        }
       }
     }
     images.forEach(line -> image(line, imported, programs));
+  }
+
+  /** Returns the images of a source; none after a failure, which has been reported. */
+  private Collection<String> names(ImageSource source, ImagePrograms programs) throws IOException {
+    KubernetesCluster cluster = programs.cluster();
+    return switch (source) {
+      case ImageSource.NamedImage(var name) -> List.of(name);
+      case ImageSource.KubeadmImages() ->
+          list(
+              "Kubernetes " + cluster.version(),
+              cluster.settings().imageRepository(),
+              programs::kubeadm);
+      case ImageSource.OwnManifest(var manifest) ->
+          ManifestText.images(manifest.name(), manifest.text());
+      case ImageSource.GivenManifest(var spec) -> {
+        Path file = file(spec).orElse(null);
+        yield file == null
+            ? List.of()
+            : ManifestText.images(spec.shown(), ManifestText.read(spec, file));
+      }
+      case ImageSource.ImageArchive(var spec) -> {
+        Path file = file(spec).orElse(null);
+        yield file == null ? List.of() : ArchiveInfo.images(Files.newInputStream(file));
+      }
+      case ImageSource.GivenChart(var name, var entry, var spec) -> {
+        Path file = file(spec).orElse(null);
+        if (file == null || folder.skips(name)) {
+          yield List.of();
+        }
+        String values = ChartValues.of(inventory, entry).withoutSecrets(inventory);
+        String input = ArchiveLocator.sha256(file) + cluster.version() + values;
+        yield list("the chart " + name, input, to -> programs.helm(name, entry, file, to));
+      }
+      case ImageSource.UnknownImages(var name, var why, var next) -> {
+        if (!folder.skips(name)) {
+          folder.fail(new InvalidInputException(name, why, next));
+        }
+        yield List.of();
+      }
+    };
   }
 
   private void image(String line, Set<String> imported, ImagePrograms programs) {

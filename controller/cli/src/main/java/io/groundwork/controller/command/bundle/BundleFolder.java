@@ -56,10 +56,8 @@ public final class BundleFolder {
 
   /**
    * Collects while no other command does so in this folder: they would share its temporary files.
-   *
-   * @return whether the bundle is complete
    */
-  public static boolean collectAlone(Path path, BooleanSupplier collection) {
+  public void collectAlone(BooleanSupplier collection) {
     try (FileChannel file =
         FileChannel.open(
             Files.createDirectories(path).resolve(".lock"),
@@ -71,7 +69,12 @@ public final class BundleFolder {
             "another 'groundwork bundle' is writing to it",
             "Wait until that has ended, or use another folder.");
       }
-      return collection.getAsBoolean();
+      // Another collection may have ended since the index was read.
+      if (Files.exists(path.resolve(Bundle.INDEX))) {
+        index.entries().clear();
+        index.entries().putAll(Bundle.read(path).entries());
+      }
+      var _ = collection.getAsBoolean();
     } catch (IOException e) {
       throw new InvalidInputException(
           "bundle " + path,

@@ -1,10 +1,7 @@
 package io.groundwork.controller.command.execution;
 
-import io.groundwork.controller.command.bundle.BundleContents;
-import io.groundwork.controller.command.bundle.BundleFolder;
 import io.groundwork.controller.command.bundle.BundleFolder.Mode;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
-import io.groundwork.controller.component.Bundle.Selection;
 import io.groundwork.controller.component.InventorySecrets;
 import io.groundwork.controller.component.KeepsRunningSettings.Purpose;
 import io.groundwork.controller.engine.Cancellation;
@@ -124,29 +121,13 @@ public final class CommandExecution {
 
   /** Reads and validates the inventory without connecting to a host, and returns the exit code. */
   public int validate() {
-    return runOffline((inventory, report) -> provide(inventory, Mode.VERIFY, null, report));
+    return runOffline((inventory, report) -> checkBundle(inventory, Mode.VERIFY, report));
   }
 
-  /** Creates or renews the bundle in a folder, and returns the exit code. */
-  public int collect(Path folder, Selection selection) {
-    options.bundle = folder;
-    return runOffline((inventory, report) -> {
-      // Refuses a folder that is no bundle, before the lock leaves a file in it.
-      var _ = new BundleFolder(folder, selection, Mode.COLLECT, report);
-      var _ =
-          BundleFolder.collectAlone(
-              folder, () -> provide(inventory, Mode.COLLECT, selection, report));
-    });
-  }
-
-  /** Collects or checks the bundle of the options, and returns whether it is complete. */
-  private boolean provide(Inventory inventory, Mode mode, @Nullable Selection of, Report report) {
-    if (options.bundle == null) {
-      return true;
-    }
-    var folder = new BundleFolder(options.bundle, of, mode, report);
-    var downloads = new RunFactory.ReportedArchives(inventory, report).archives;
-    return new BundleContents(inventory, folder, downloads).provide(LocalDirectories.home());
+  /** Checks the bundle of the options, and returns whether it is complete. */
+  private boolean checkBundle(Inventory inventory, Mode mode, Report report) {
+    return options.bundle == null
+        || new BundleRunner(inventory, report).check(options.bundle, mode);
   }
 
   /** Does work for a valid inventory without connecting to a host, and returns the exit code. */
@@ -182,7 +163,7 @@ public final class CommandExecution {
       inventory = SudoPasswordPrompt.ask(read);
       report.mask(InventorySecrets.mask(inventory));
     }
-    if (options.preparesInstall && !provide(inventory, Mode.FIND, null, report)) {
+    if (options.preparesInstall && !checkBundle(inventory, Mode.FIND, report)) {
       return report.finish(HostStates.of(0));
     }
     inventory = inventory.withBundle(options.bundle);

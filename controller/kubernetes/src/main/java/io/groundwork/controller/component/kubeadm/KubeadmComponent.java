@@ -52,8 +52,10 @@ import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubernetes.ChartChecks;
 import io.groundwork.controller.component.kubernetes.DrainForecast;
+import io.groundwork.controller.component.kubernetes.ImageSource;
 import io.groundwork.controller.component.kubernetes.ManifestChecks;
 import io.groundwork.controller.component.kubernetes.UserManifests;
+import io.groundwork.controller.component.kubernetes.UsesImages;
 import io.groundwork.controller.report.Issue;
 import io.groundwork.controller.report.StatusSample;
 import io.groundwork.inventory.ComponentSchema;
@@ -77,7 +79,12 @@ import org.jspecify.annotations.Nullable;
  */
 @AutoService(Component.class)
 public final class KubeadmComponent
-    implements ClusteredComponent, RebootHooks, InstalledValues, UsesLocalFiles, RecordKeeper {
+    implements ClusteredComponent,
+        RebootHooks,
+        InstalledValues,
+        UsesLocalFiles,
+        UsesImages,
+        RecordKeeper {
 
   @Override
   public ComponentSchema schema() {
@@ -88,6 +95,13 @@ public final class KubeadmComponent
   public List<String> programDirectories() {
     Stream<String> programs = Stream.of(ProgramArchive.Name.values()).map(name -> name.text());
     return Stream.concat(Stream.of("cni"), programs).map(name -> "/opt/" + name + "/").toList();
+  }
+
+  @Override
+  public List<ImageSource> images(Inventory inventory) {
+    return KubernetesCluster.of(inventory)
+        .map(cluster -> NodeRequirements.images(inventory, cluster.settings()))
+        .orElse(List.of());
   }
 
   /** Returns null if the machines are only prepared, and do not depend on one another. */

@@ -6,6 +6,7 @@ import static io.groundwork.agent.resource.archive.ArchiveInfo.Content.USER_FILE
 
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.FactRequest;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.archive.ArchiveInfo;
 import io.groundwork.agent.resource.kubernetes.Helm;
@@ -39,10 +40,12 @@ import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.PackageSo
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
 import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.controller.component.kubeadm.node.NodeVersion;
 import io.groundwork.controller.component.kubeadm.node.PreflightRules;
+import io.groundwork.controller.component.kubernetes.ImageSource;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
 import io.groundwork.controller.report.Check;
 import io.groundwork.controller.report.Checklist;
@@ -112,16 +115,40 @@ final class NodeRequirements {
           List.of(ClusterUpgrade.SNAPSHOTS.path(), RoutedNetwork.INSTALLED_SCRIPT));
       var images = cluster.images(inventory, "");
       images.forEach(each -> requirements.archive(file("images", each, OTHER_FILE)));
-      for (var each : cluster.manifests().entrySet()) {
-        ArchiveInfo.Content content = each.getValue().isChart() ? USER_FILE : MANIFEST;
-        requirements.archive(file("manifests." + each.getKey(), each.getValue().source(), content));
-      }
+      cluster.manifests().forEach((name, entry) -> requirements.archive(file(name, entry)));
       SourceFile network = cluster.network();
       if (network != null) {
         requirements.archive(file("network", network, MANIFEST));
       }
     }
     return requirements;
+  }
+
+  /** Returns what names the images of the cluster itself, and of the user's manifests. */
+  static List<ImageSource> images(Inventory inventory, KubernetesClusterSettings cluster) {
+    List<ImageSource> images = new ArrayList<>(List.of(new ImageSource.KubeadmImages()));
+    for (Host host : inventory.with(KubeNode.NAME)) {
+      images.add(new ImageSource.NamedImage(KubeNode.of(host, Facts.NONE).sandboxImage()));
+    }
+    for (SourceFile each : cluster.images()) {
+      images.add(new ImageSource.ImageArchive(file("images", each, OTHER_FILE)));
+    }
+    cluster
+        .manifests()
+        .forEach((name, entry) ->
+            images.add(
+                entry.isChart()
+                    ? new ImageSource.GivenChart(name, entry, file(name, entry))
+                    : new ImageSource.GivenManifest(file(name, entry))));
+    SourceFile network = cluster.network();
+    if (network != null) {
+      images.add(new ImageSource.GivenManifest(file("network", network, MANIFEST)));
+    }
+    return images;
+  }
+
+  private static ArchiveSpec file(String name, UserManifest entry) {
+    return file("manifests." + name, entry.source(), entry.isChart() ? USER_FILE : MANIFEST);
   }
 
   private static ArchiveSpec file(String setting, SourceFile file, ArchiveInfo.Content content) {

@@ -28,6 +28,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
+import io.groundwork.controller.component.kubernetes.ImageSource;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
 import io.groundwork.controller.component.kubernetes.ManifestFile;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
@@ -107,6 +108,16 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
             settings.namespace().equals(claim.namespace())
                 && claim.path() != null
                 && claim.path().startsWith(settings.directory() + "/"));
+  }
+
+  @Override
+  public List<ImageSource> images(Inventory inventory) {
+    List<ImageSource> images = new ArrayList<>(KubernetesWorkload.super.images(inventory));
+    if (!inventory.with(NAME).isEmpty()) {
+      String next = "Give pulsar.source as a path, its images with --image, and --skip pulsar.";
+      images.add(new ImageSource.UnknownImages(NAME, "its chart is not collected", next));
+    }
+    return images;
   }
 
   @Override
