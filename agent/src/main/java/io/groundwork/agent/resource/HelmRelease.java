@@ -4,11 +4,11 @@ import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.node.Node;
 import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.kubernetes.ChartRevision;
 import io.groundwork.agent.resource.kubernetes.Helm;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.agent.resource.kubernetes.ReleaseObjects;
 import io.groundwork.agent.resource.kubernetes.ReleaseObjects.Initialization;
-import io.groundwork.agent.resource.kubernetes.ReleaseObjects.Revision;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public record HelmRelease(
           : Drift.described("cluster", "not created yet", "this release");
     }
     ReleaseObjects objects = new ReleaseObjects(node, name, namespace);
-    Optional<Revision> last = objects.lastRevision();
+    Optional<ChartRevision> last = objects.lastRevision();
     if (chart.isEmpty()) {
       return last.isEmpty() ? Drift.NONE : Drift.of("release", INSTALLED, "");
     }
@@ -90,12 +90,12 @@ public record HelmRelease(
     command.addAll(source);
     command.addAll(List.of("--namespace=" + namespace, "--values=" + values));
     ReleaseObjects objects = new ReleaseObjects(node, name, namespace);
-    Optional<Revision> last = objects.lastRevision();
+    Optional<ChartRevision> last = objects.lastRevision();
     if (last.isEmpty()) {
       helm(node, command);
       return;
     }
-    if (last.get().status().isPending()) {
+    if (last.get().isPending()) {
       throw Helm.occupied(last.get().status().text(), last.get().secret(), namespace);
     }
     if (initialization != null && !objects.isDone(initialization)) {

@@ -20,9 +20,10 @@ public record ChartRevision(
   private static final String FORMAT = "1";
   private static final String RELEASE = ".metadata.labels.name";
   private static final String NUMBER = ".metadata.labels.version";
+  private static final String STATUS = ".metadata.labels.status";
   private static final String MARK = ".metadata.labels." + LABEL;
   private static final List<String> COLUMNS =
-      List.of(RELEASE, NAMESPACE, NUMBER, RevisionStatus.PATH, CREATED, MARK);
+      List.of(RELEASE, NAMESPACE, NUMBER, STATUS, CREATED, MARK);
 
   /** Lists the revisions of the releases with this name, in all namespaces. */
   public static KubernetesQuery.Objects query(String name) {
@@ -38,7 +39,7 @@ public record ChartRevision(
                 row.text(RELEASE),
                 row.namespace(),
                 row.number(NUMBER),
-                RevisionStatus.of(row),
+                RevisionStatus.of(row.text(STATUS)),
                 row.text(CREATED),
                 row.text(MARK)))
         .sorted(Comparator.comparingInt(ChartRevision::number).reversed())

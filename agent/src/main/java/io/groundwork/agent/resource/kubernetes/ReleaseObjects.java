@@ -8,7 +8,6 @@ import io.groundwork.agent.node.NodeView;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.objects.ObjectRow;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,27 +21,11 @@ public record ReleaseObjects(NodeView node, String release, String namespace) {
   private static final String VALUES = ".data.revision";
   private static final String CONDITIONS = ".status.conditions[?(@.status==\"True\")].type";
 
-  /**
-   * One attempt of helm.
-   *
-   * @param secret the name of its record, which ends with its number
-   */
-  public record Revision(String secret, RevisionStatus status) {
-    int number() {
-      return Integer.parseInt(secret.substring(secret.lastIndexOf(".v") + 2));
-    }
-
-    public boolean isDeployed() {
-      return status == RevisionStatus.DEPLOYED;
-    }
-  }
-
   /** Returns helm's last attempt. An earlier one stays 'deployed' if this one has failed. */
-  public Optional<Revision> lastRevision() throws IOException {
-    return list("secrets", "owner=helm,name=" + release, RevisionStatus.PATH)
-        .filter(secret -> secret.name().matches(".*\\.v[0-9]{1,9}"))
-        .map(secret -> new Revision(secret.name(), RevisionStatus.of(secret)))
-        .max(Comparator.comparingInt(Revision::number));
+  public Optional<ChartRevision> lastRevision() throws IOException {
+    return ChartRevision.parse(node.ask(ChartRevision.query(release)).orThrow().text()).stream()
+        .filter(revision -> revision.namespace().equals(namespace))
+        .findFirst();
   }
 
   /** Returns the name of the ConfigMap that identifies the values. */

@@ -1,6 +1,5 @@
 package io.groundwork.agent.resource.kubernetes;
 
-import io.groundwork.agent.query.objects.ObjectRow;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -17,14 +16,8 @@ public enum RevisionStatus {
   PENDING_UPGRADE,
   PENDING_ROLLBACK;
 
-  /** The field of helm's Secret that has the state. */
-  static final String PATH = ".metadata.labels.status";
-
-  static RevisionStatus of(ObjectRow secret) {
-    return Stream.of(values())
-        .filter(each -> each.text().equals(secret.text(PATH)))
-        .findFirst()
-        .orElse(UNKNOWN);
+  static RevisionStatus of(String text) {
+    return Stream.of(values()).filter(each -> each.text().equals(text)).findFirst().orElse(UNKNOWN);
   }
 
   /** Returns helm's word for it, such as {@code pending-upgrade}. */
@@ -32,7 +25,7 @@ public enum RevisionStatus {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public boolean isPending() {
+  boolean isPending() {
     return this == PENDING_INSTALL || this == PENDING_UPGRADE || this == PENDING_ROLLBACK;
   }
 }

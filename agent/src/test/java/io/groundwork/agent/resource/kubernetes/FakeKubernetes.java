@@ -149,10 +149,12 @@ public final class FakeKubernetes {
       String label = labels.isEmpty() ? "{}" : "{\"disk\":\"ssd\"}";
       return listOf("w1\t" + label + "\t" + taint + "\t" + annotation);
     }
+    if (query.equals(ChartRevision.query("pulsar"))) {
+      return pulsarSecrets == null
+          ? new Answer.Failure("connection refused", false)
+          : listOf(hasRelease ? "pulsar\tpulsar\t1\tdeployed" : "");
+    }
     if (query instanceof KubernetesQuery.Objects objects && objects.namespace().equals("pulsar")) {
-      if (objects.selector().startsWith("owner=helm") && pulsarSecrets != null) {
-        return listOf(hasRelease ? "sh.helm.release.v1.pulsar.v1\tdeployed" : "");
-      }
       return pulsarSecrets == null
           ? new Answer.Failure("connection refused", false)
           : listOf(hasRelease ? "pulsar-groundwork\tr1" : pulsarSecrets);
