@@ -52,7 +52,7 @@ record FieldOwners(KubernetesObject object, List<Manager> managers) {
 
   /** An entry of {@code managedFields}. */
   private record Manager(String name, Role role, Set<FieldPath> fields, Map<?, ?> entry) {
-    static Manager of(Map<?, ?> entry) {
+    static Manager of(Map<?, ?> entry, KubernetesObject object) {
       String name = String.valueOf(entry.get("manager"));
       boolean isApplied = "Apply".equals(entry.get("operation"));
       Role role = PERSON.matcher(name).matches() ? Role.PERSON : Role.CONTROLLER;
@@ -65,13 +65,29 @@ record FieldOwners(KubernetesObject object, List<Manager> managers) {
       } else if (CREATOR.matcher(name).matches() || (isApplied && name.equals("kubectl"))) {
         role = Role.CREATOR;
       }
-      return new Manager(name, role, FieldPath.read(entry.get("fieldsV1")), entry);
+      Set<FieldPath> fields = FieldPath.read(entry.get("fieldsV1"));
+      return new Manager(
+          name,
+          role,
+          role == Role.GROUNDWORK && object.isSecret() ? asData(fields) : fields,
+          entry);
+    }
+
+    /** Releases up to 1.5.0 applied a Secret's stringData as such, and later ones as data. */
+    private static Set<FieldPath> asData(Set<FieldPath> fields) {
+      return fields.stream()
+          .map(each ->
+              each.steps().get(0).equals("f:stringData")
+                  ? new FieldPath(List.of("f:data", each.last()))
+                  : each)
+          .collect(Collectors.toCollection(LinkedHashSet::new));
     }
   }
 
   static FieldOwners of(KubernetesObject object) {
     List<?> entries = list(object.get("metadata", "managedFields"));
-    return new FieldOwners(object, entries.stream().map(each -> Manager.of(map(each))).toList());
+    return new FieldOwners(
+        object, entries.stream().map(each -> Manager.of(map(each), object)).toList());
   }
 
   /** An object without managers gets one for all its fields in a dry run. */
@@ -93,14 +109,8 @@ record FieldOwners(KubernetesObject object, List<Manager> managers) {
     return !own().isEmpty();
   }
 
-  /** Returns Groundwork's fields. Releases up to 1.5.0 applied a Secret's stringData as such. */
   private Set<FieldPath> own() {
-    Set<FieldPath> own = new LinkedHashSet<>();
-    for (FieldPath each : fields(manager -> manager.role() == Role.GROUNDWORK)) {
-      boolean isPlain = object.isSecret() && each.steps().get(0).equals("f:stringData");
-      own.add(isPlain ? new FieldPath(List.of("f:data", each.last())) : each);
-    }
-    return own;
+    return fields(manager -> manager.role() == Role.GROUNDWORK);
   }
 
   /**
