@@ -118,11 +118,17 @@ public final class SettingReference {
 
   /** Returns the record of a block, or of the blocks in a list or map; null for other types. */
   private static @Nullable Class<? extends Record> block(SettingType type) {
-    if (type instanceof SettingType.ListValue list) {
-      return block(list.item());
-    } else if (type instanceof SettingType.MapValue map) {
-      return block(map.value());
-    }
-    return type instanceof SettingType.Nested nested ? nested.type() : null;
+    return switch (type) {
+      case SettingType.ListValue list -> block(list.item());
+      case SettingType.MapValue map -> block(map.value());
+      case SettingType.Nested nested -> nested.type();
+      case SettingType.Text _,
+          SettingType.IntegerValue _,
+          SettingType.BooleanValue _,
+          SettingType.Choice _,
+          SettingType.Parsed _,
+          SettingType.Untyped _ ->
+          null;
+    };
   }
 }

@@ -57,23 +57,25 @@ public final class InventoryContent {
 
   private static void addInserted(
       YamlNode node, List<String> place, List<String> wanted, Map<List<String>, String> found) {
-    if (node instanceof YamlMap map) {
-      map.entries()
-          .forEach((key, entry) -> {
-            if (place.size() >= wanted.size() || wanted.get(place.size()).equals(key)) {
-              addInserted(
-                  entry.value(),
-                  Stream.concat(place.stream(), Stream.of(key)).toList(),
-                  wanted,
-                  found);
-            }
-          });
-    } else if (node instanceof YamlList list) {
-      list.items().forEach(item -> addInserted(item, place, wanted, found));
-    } else if (node instanceof YamlScalar scalar
-        && scalar.isInterpolated()
-        && place.size() >= wanted.size()) {
-      found.put(place, scalar.text());
+    switch (node) {
+      case YamlMap map ->
+          map.entries()
+              .forEach((key, entry) -> {
+                if (place.size() >= wanted.size() || wanted.get(place.size()).equals(key)) {
+                  addInserted(
+                      entry.value(),
+                      Stream.concat(place.stream(), Stream.of(key)).toList(),
+                      wanted,
+                      found);
+                }
+              });
+      case YamlList list -> list.items().forEach(item -> addInserted(item, place, wanted, found));
+      case YamlScalar scalar -> {
+        if (scalar.isInterpolated() && place.size() >= wanted.size()) {
+          found.put(place, scalar.text());
+        }
+      }
+      case YamlNode.UnreadableNode _ -> {}
     }
   }
 

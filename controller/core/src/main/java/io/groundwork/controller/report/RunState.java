@@ -81,61 +81,48 @@ final class RunState {
   }
 
   void add(Event event) {
-    if (event instanceof RunEvent.HostRoles e) {
-      row(e.host());
-      hostWidth = Math.max(hostWidth, e.host().length());
-    } else if (event instanceof ResultEvent.LogMessage) {
-      logEntries++;
-    } else if (event instanceof Event.HostActivity e) {
-      begin(row(e.host()), e.work(), e.activity());
-    } else if (event instanceof Event.Progress e) {
-      begin(row(e.host()), e.work(), e.what());
-    } else if (event instanceof Event.TimeSpent e && e.host() != null) {
-      end(row(e.host()), new Event.Work(e.component(), e.activity()));
-    } else if (event instanceof Event.TimeSpent e && e.kind() == Event.TimeSpent.Kind.TRANSFER) {
-      rows.remove(DownloadProgress.HERE);
-    } else if (event instanceof Event.GateWaiting e) {
-      OpenGate gate = OpenGate.of(e.host(), e.component(), e.gate());
-      rows.values().stream().filter(gate::is).forEach(Row::endWork);
-      GateWait before = openGates.get(gate);
-      openGates.put(gate, new GateWait(before == null ? now() : before.since(), e.why()));
-    } else if (event instanceof Event.ResourceDone e) {
-      resource(e);
-    } else if (event instanceof Event.GateChecked e) {
-      gates.add(e);
-      OpenGate gate = OpenGate.of(e.host(), e.component(), e.gate());
-      openGates.remove(gate);
-      rows.values().stream().filter(gate::is).forEach(Row::endWork);
-    } else if (event instanceof Event.Endpoint e) {
-      endpoints.add(e);
-    } else if (event instanceof ResultEvent.CommandSuggested e) {
-      suggestions.add(e);
-    } else if (event instanceof Event.Finding e) {
-      findings.add(e);
-    } else if (event instanceof Event.Note e) {
-      notes.add(e);
-    } else if (event instanceof Event.PlanDetail e) {
-      planDetails.add(e);
-    } else if (event instanceof ResultEvent.PlannedChanges e) {
-      plannedChanges.addAll(e.components());
-    } else if (event instanceof ResultEvent.PlanSaved e) {
-      savedPlans.add(e);
-    } else if (event instanceof ResultEvent.FactsGathered e) {
-      facts.add(e);
-    } else if (event instanceof Event.ClusterStatus e) {
-      status.addAll(e.lines());
-    } else if (event instanceof ResultEvent.StatusOverview e) {
-      overview = e;
-    } else if (event instanceof ResultEvent.PastRun e) {
-      pasts.add(e);
-    } else if (event instanceof ResultEvent.RunsDiffer e) {
-      differences.add(e);
-    } else if (event instanceof Event.SupportBundleWritten e) {
-      archives.add(e);
-    } else if (event instanceof Event.Failed e) {
-      failures.add(e);
-    } else if (event instanceof Event.ProblemFound e) {
-      inventoryErrors += e.problem().severity() == Severity.ERROR ? 1 : 0;
+    switch (event) {
+      case RunEvent.HostRoles e -> {
+        row(e.host());
+        hostWidth = Math.max(hostWidth, e.host().length());
+      }
+      case ResultEvent.LogMessage _ -> logEntries++;
+      case Event.HostActivity e -> begin(row(e.host()), e.work(), e.activity());
+      case Event.Progress e -> begin(row(e.host()), e.work(), e.what());
+      case Event.TimeSpent e when e.host() != null ->
+          end(row(e.host()), new Event.Work(e.component(), e.activity()));
+      case Event.TimeSpent e when e.kind() == Event.TimeSpent.Kind.TRANSFER ->
+          rows.remove(DownloadProgress.HERE);
+      case Event.GateWaiting e -> {
+        OpenGate gate = OpenGate.of(e.host(), e.component(), e.gate());
+        rows.values().stream().filter(gate::is).forEach(Row::endWork);
+        GateWait before = openGates.get(gate);
+        openGates.put(gate, new GateWait(before == null ? now() : before.since(), e.why()));
+      }
+      case Event.ResourceDone e -> resource(e);
+      case Event.GateChecked e -> {
+        gates.add(e);
+        OpenGate gate = OpenGate.of(e.host(), e.component(), e.gate());
+        openGates.remove(gate);
+        rows.values().stream().filter(gate::is).forEach(Row::endWork);
+      }
+      case Event.Endpoint e -> endpoints.add(e);
+      case ResultEvent.CommandSuggested e -> suggestions.add(e);
+      case Event.Finding e -> findings.add(e);
+      case Event.Note e -> notes.add(e);
+      case Event.PlanDetail e -> planDetails.add(e);
+      case ResultEvent.PlannedChanges e -> plannedChanges.addAll(e.components());
+      case ResultEvent.PlanSaved e -> savedPlans.add(e);
+      case ResultEvent.FactsGathered e -> facts.add(e);
+      case Event.ClusterStatus e -> status.addAll(e.lines());
+      case ResultEvent.StatusOverview e -> overview = e;
+      case ResultEvent.PastRun e -> pasts.add(e);
+      case ResultEvent.RunsDiffer e -> differences.add(e);
+      case Event.SupportBundleWritten e -> archives.add(e);
+      case Event.Failed e -> failures.add(e);
+      case Event.ProblemFound e ->
+          inventoryErrors += e.problem().severity() == Severity.ERROR ? 1 : 0;
+      default -> {}
     }
   }
 
