@@ -30,12 +30,10 @@ zookeeper:
   tolerations: ${pulsar.tolerationList()}
   volumes:
     data: {size: ${pulsar.settings().zookeeperSize().text()}, ${pulsar.volume("zookeeper")}}
-  @if(pulsar.hasGuard())
   # Once Pulsar has data, a member with an empty volume starts only if the others serve.
   additionalCommand: "[ ! -f /groundwork/empty-volume.sh ] || sh /groundwork/empty-volume.sh || exit 1;"
   extraVolumes: [{name: groundwork, configMap: {name: pulsar-complete, optional: true}}]
   extraVolumeMounts: [{name: groundwork, mountPath: /groundwork, readOnly: true}]
-  @endif
 bookkeeper:
   replicaCount: ${pulsar.replicas()}
   podMonitor: {enabled: false}

@@ -57,15 +57,6 @@ public record PulsarValues(
         settings, values.nodes, values.tolerations, HexDigest.sha256(text).substring(0, 16));
   }
 
-  /**
-   * Checks whether the text has the {@link ZooKeeperGuard}. The revision is computed without it, so
-   * that a release of version 1.3.0 gets it with its next change, and does not restart for it
-   * alone.
-   */
-  public boolean hasGuard() {
-    return !revision.isEmpty();
-  }
-
   /** Returns the administrators by the chart's name for them, sorted. */
   public List<Map.Entry<String, String>> administrators() {
     return ADMINISTRATORS.entrySet().stream().sorted(Map.Entry.comparingByKey()).toList();

@@ -41,7 +41,7 @@ final class ZooKeeperGuard {
    * @param own Groundwork's values for ZooKeeper
    */
   static void keepIn(ObjectNode values, JsonNode own) {
-    if (!own.has(COMMAND) || !(values.get("zookeeper") instanceof ObjectNode given)) {
+    if (!(values.get("zookeeper") instanceof ObjectNode given)) {
       return;
     }
     given.put(
