@@ -1,6 +1,7 @@
 package io.groundwork.controller.command.status;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
@@ -33,9 +34,13 @@ final class PatientCheck {
             long began = ticker.nanos();
             Answer answer = queries.send(host, query);
             long millis = (ticker.nanos() - began) / 1_000_000;
+            boolean isFailure = answer instanceof Answer.Failure;
+            // Brokers never say that there is no controller: they only fail to name it in time.
+            boolean lacksController =
+                answer instanceof ClusterAnswer.Registry registry && registry.controller() == null;
             ranOut.compareAndSet(
-                false, answer instanceof Answer.Failure && millis > query.timeoutMillis() / 2);
-            wasSilent.compareAndSet(false, answer instanceof Answer.Failure);
+                false, lacksController || (isFailure && millis > query.timeoutMillis() / 2));
+            wasSilent.compareAndSet(false, isFailure || lacksController);
             return answer;
           });
       if (!(verdict instanceof Verdict.NotYet)

@@ -3,12 +3,17 @@ package io.groundwork.controller.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ClusterAnswer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
+import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.OneController;
 import io.groundwork.controller.engine.FakeTicker;
+import io.groundwork.controller.fixture.Kafka4Install;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,5 +68,21 @@ class PatientCheckTest {
             PatientCheck.of(new ClockGate("clock", "kafka"), silent, () -> isExplained, ticker)
                 .isUnknown())
         .isEqualTo(isUnknown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false, true, false", "9, false, false, true", "9, true, false, false"})
+  void aControllerThatIsNotNamedInTimeIsNoFaultUnlessAMemberIsAway(
+      int silences, boolean isExplained, boolean passes, boolean isUnknown) {
+    AtomicInteger asked = new AtomicInteger();
+    NodeQueries busy =
+        (_, _) ->
+            new ClusterAnswer.Registry(Map.of(), asked.incrementAndGet() <= silences ? null : 3000);
+    Gate gate = new OneController(Brokers.of(Kafka4Install.complete().planContext()).orElseThrow());
+
+    PatientCheck.Result result = PatientCheck.of(gate, busy, () -> isExplained, new FakeTicker());
+
+    assertThat(result.verdict() instanceof Verdict.Pass).isEqualTo(passes);
+    assertThat(result.isUnknown()).isEqualTo(isUnknown);
   }
 }
