@@ -105,7 +105,8 @@ public final class SecretPrograms {
       process.getOutputStream().close();
       return await(process);
     } catch (IOException e) {
-      return failed("has output that cannot be read: " + e.getMessage());
+      String why = e instanceof TextFile.UnknownEncoding text ? text.why() : e.getMessage();
+      return failed("has output that cannot be read: " + why);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return failed("was interrupted");

@@ -141,7 +141,7 @@ class KafkaMirrorTest {
     clusters.records.put("prod", MirrorRecord.parse("prod", text));
 
     assertThat(apply("prod", "a1:9092", "", ORDERS).drift()).isEqualTo(Drift.NONE);
-    assertThat(stored().text()).isEqualTo(text);
+    assertThat(stored()).isEqualTo(MirrorRecord.parse("prod", text));
   }
 
   private void deleteTheRecord(Map<String, String> moreSettings) {

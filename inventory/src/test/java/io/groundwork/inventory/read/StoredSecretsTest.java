@@ -113,7 +113,7 @@ class StoredSecretsTest {
           echo top-secret; echo 'bad: top-secret' >&2; exit 1 | has ended with exit code 1: bad: ********
           echo; echo 'no such field' >&2       | has printed nothing: no such field
           yes                                  | has printed more than 64 KiB
-          printf 'a\\377bcd'                   | has output that cannot be read: it is not valid UTF-8
+          printf 'a\\377bcd'                   | has output that cannot be read: line 1 is not valid UTF-8
           """)
   void aFailureNamesTheSecretAndTheError(String script, String why) throws IOException {
     script(script);

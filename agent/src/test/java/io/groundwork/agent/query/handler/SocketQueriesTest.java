@@ -49,9 +49,12 @@ class SocketQueriesTest {
   void aSilentServerIsReportedAfterTheTimeLimit() throws IOException {
     try (ServerSocket server = listen()) {
       NodeQuery<?> query = new NodeQuery.Srvr("127.0.0.1", server.getLocalPort(), false, 200);
-      String why = "127.0.0.1:" + server.getLocalPort() + ": no answer within 200 ms";
-      assertThat(queryHandler.answer(query))
-          .isEqualTo(new Answer.Failure(why, false, SystemError.NO_ANSWER));
+      Answer.Failure failure = (Answer.Failure) queryHandler.answer(query);
+
+      // The limit grows if this machine is slow.
+      assertThat(failure.reason())
+          .matches("127.0.0.1:" + server.getLocalPort() + ": no answer within \\d+00 ms");
+      assertThat(failure.error()).isEqualTo(SystemError.NO_ANSWER);
     }
   }
 
