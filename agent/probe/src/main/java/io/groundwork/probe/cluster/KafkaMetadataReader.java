@@ -36,8 +36,14 @@ public final class KafkaMetadataReader {
   private final Admin admin;
   private final QueryDeadline deadline;
   private final AdminPages pages;
+  private final Slowness slowness;
 
   public KafkaMetadataReader(Admin admin, QueryDeadline deadline) {
+    this(admin, deadline, Slowness.MACHINE);
+  }
+
+  KafkaMetadataReader(Admin admin, QueryDeadline deadline, Slowness slowness) {
+    this.slowness = slowness;
     this.admin = admin;
     this.deadline = deadline;
     this.pages = new AdminPages(admin, deadline);
@@ -63,7 +69,7 @@ public final class KafkaMetadataReader {
           .leaderId();
     } catch (UnansweredException e) {
       // Without a controller, Kafka does not answer. On a slow machine, that proves nothing.
-      if (Slowness.MACHINE.measure() > 1) {
+      if (slowness.measure() > 1) {
         throw e;
       }
       return -1;

@@ -1,7 +1,9 @@
 package io.groundwork.probe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.groundwork.agent.node.Slowness;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionCount;
 import io.groundwork.agent.query.Answer.PartitionHealth;
@@ -30,9 +32,11 @@ class KafkaMetadataReaderTest {
   private static final MetadataSource SOURCE = MetadataSource.ofBrokers("b:9092");
   private static final BrokerSet ONE = new BrokerSet(List.of(1), false);
   private final FakeAdmin cluster = new FakeAdmin();
+  private int slowness = 1;
 
   private KafkaMetadataReader reader() {
-    return new KafkaMetadataReader(cluster.admin(), new QueryDeadline(QUERY_MILLIS));
+    return new KafkaMetadataReader(
+        cluster.admin(), new QueryDeadline(QUERY_MILLIS), new Slowness(() -> slowness));
   }
 
   @Test
@@ -48,6 +52,14 @@ class KafkaMetadataReaderTest {
   void withoutAnActiveControllerTheBrokersStillAnswer() throws Exception {
     cluster.refusals.add(new TimeoutException("no controller"));
     assertThat(reader().readRegistry().controller()).isNull();
+  }
+
+  @Test
+  void onASlowMachineALateControllerIsAMissingAnswer() {
+    slowness = 10;
+    cluster.refusals.add(new TimeoutException("late"));
+    assertThatThrownBy(reader()::readRegistry)
+        .hasMessageContaining("finding the active controller");
   }
 
   @Test
