@@ -106,7 +106,7 @@ final class HostPattern {
 
   /** Brackets are no wildcards here, unlike in a PathMatcher: they enclose an address. */
   private static boolean glob(String pattern, String name) {
-    return pattern.contains("*") || pattern.contains("?")
+    return (pattern.contains("*") || pattern.contains("?"))
         ? name.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"))
         : pattern.equals(name);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.controller.engine.RunScenario;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.report.InvalidInputException;
@@ -31,7 +32,7 @@ class ConsoleLoginFileTest {
 
   @Test
   void theLoginIsInAPrivateFileAndInNoReport() throws IOException {
-    RunScenario scenario = run("Z2VoZWlt\n");
+    RunScenario scenario = run(ObjectRow.BEGIN + "\tZ2VoZWlt\n");
 
     Path file = directory.resolve("console.txt");
     assertThat(scenario.exit()).isZero();
