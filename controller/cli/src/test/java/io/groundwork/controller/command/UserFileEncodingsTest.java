@@ -42,7 +42,7 @@ class UserFileEncodingsTest {
   @TempDir private Path folder;
 
   /** The file named {@code given}, with a character beyond ASCII in its second line. */
-  private record UserFile(String kind, String inventory, String content) {
+  record UserFile(String kind, String inventory, String content) {
     String text() {
       return "# Notes\n# Köln\n" + content;
     }
