@@ -95,7 +95,7 @@ final class SocketQueries {
     Answer read(HttpURLConnection http) throws IOException;
   }
 
-  /** Asks this very server: through no proxy, and without following a redirect. */
+  /** Sends a GET request without a proxy, and does not follow redirects. */
   private static Answer get(String host, int port, String path, int millis, ResponseReader reader) {
     try {
       var http =

@@ -26,7 +26,7 @@ public record KubernetesObject(Map<?, ?> json) {
     }
   }
 
-  /** Returns it as JSON in one line. */
+  /** Returns this object as JSON in one line. */
   public String toJson() {
     return JsonValues.write(json);
   }

@@ -43,7 +43,7 @@ public record ObjectRow(List<String> paths, List<String> cells) {
 
   /** A taint of a node. Its value is empty if it has none. */
   public record Taint(String key, String value, String effect) {
-    /** Returns it as kubectl takes it: KEY=VALUE:EFFECT or KEY:EFFECT. */
+    /** Returns the taint as kubectl takes it: KEY=VALUE:EFFECT or KEY:EFFECT. */
     public String text() {
       return key + (value.isEmpty() ? "" : "=" + value) + ":" + effect;
     }

@@ -20,7 +20,7 @@ public enum RevisionStatus {
     return Stream.of(values()).filter(each -> each.text().equals(text)).findFirst().orElse(UNKNOWN);
   }
 
-  /** Returns helm's word for it, such as {@code pending-upgrade}. */
+  /** Returns helm's name of this state, such as {@code pending-upgrade}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -124,7 +124,7 @@ final class NodeRequirements {
     return requirements;
   }
 
-  /** Returns what names the images of the cluster itself, and of the user's manifests. */
+  /** Returns the sources of the images that the cluster and the user's manifests need. */
   static List<ImageSource> images(Inventory inventory, KubernetesClusterSettings cluster) {
     List<ImageSource> images = new ArrayList<>(List.of(new ImageSource.KubeadmImages()));
     for (Host host : inventory.with(KubeNode.NAME)) {

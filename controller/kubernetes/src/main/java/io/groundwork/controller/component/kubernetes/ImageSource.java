@@ -3,7 +3,7 @@ package io.groundwork.controller.component.kubernetes;
 import io.groundwork.controller.component.ArchiveSpec;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 
-/** Something that names images, or brings them. */
+/** A source of container images for a bundle: a name, a manifest, a chart or an archive. */
 public sealed interface ImageSource {
   /** An image whose name is known. */
   record NamedImage(String name) implements ImageSource {}
