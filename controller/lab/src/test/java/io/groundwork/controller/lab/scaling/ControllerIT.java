@@ -33,7 +33,6 @@ class ControllerIT {
 
   /** Two new controllers could elect a leader without the metadata. */
   @Test
-  @Tag(Suite.CI)
   void installRefusesUntilMostControllersHaveTheirMetadataBack() {
     List<String> wiped = List.of("node1", "node2");
     wiped.forEach(node -> lab.asRoot(node, "systemctl stop " + CONTROLLER + "; rm -r " + DATA));

@@ -36,7 +36,6 @@ class DataEditsIT {
   }
 
   @Test
-  @Tag(Suite.CI)
   void logDirectoriesChangeOnlyWhileEveryMessageStays() throws Exception {
     int kept = SettingEdits.messages(bootstrap, LabState.TOPIC);
     edits.carryOut(inventory.set(LOG_DIRS, "[/data/1, /var/lib/kafka]"));

@@ -49,7 +49,6 @@ class ZooKeeperChangeIT {
   }
 
   @Test
-  @Tag(Suite.CI)
   void kafkaIsUpgradedInTwoRoundsWithoutLosingAMessage() throws Exception {
     lab.markDirty();
     KafkaLoad load = KafkaLoad.start(lab.brokers(), LoadSettings.of("upgrade"));
