@@ -10,7 +10,7 @@ secrets:
   registry: [printenv, REGISTRY_PASSWORD]
 
 components:
-  baseline: {firewall: open, clients: [10.77.0.0/24]}
+  baseline: {firewall: open, clients: [10.77.0.0/24]}   # needs a running firewalld
   kubeadm:
     version: 1.37.4
     repository:

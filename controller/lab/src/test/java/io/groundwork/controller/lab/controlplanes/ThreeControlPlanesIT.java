@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -71,7 +70,7 @@ class ThreeControlPlanesIT {
     }
   }
 
-  /** The lab has its own addresses, programs and registry. */
+  /** The lab has its own addresses, programs and registry, and no firewalld. */
   private void adaptExample(LabRegistry registry) throws IOException {
     assertThat(Files.readAllLines(EXAMPLE.resolve("hosts.yaml"))).hasSizeLessThanOrEqualTo(50);
     inventory =
@@ -87,6 +86,7 @@ class ThreeControlPlanesIT {
     inventory.set(
         "/components/baseline/repositories",
         ofLab.at("/hosts/node1/baseline/repositories").toString());
+    Lab.NODES.forEach(node -> inventory.set("/hosts/" + node + "/accept", "[firewall]"));
     address = inventory.get("/hosts/node1/address").replaceFirst("\\d+$", "100");
     registry.addTo(inventory.set(CLUSTER + "/endpoint", address + ":6443"));
     for (String name : List.of("audit.yaml", "shop.yaml")) {
@@ -198,9 +198,7 @@ class ThreeControlPlanesIT {
     kubectl.run("apply", "--filename=" + policy);
     assertThat(run(3, "status").out()).contains("default/deny", "accept: [network-policy]");
     inventory.remove(KUBEADM + "/workloads");
-    List<String> accepted = new ArrayList<>(inventory.list("/hosts/node1/accept"));
-    accepted.add("network-policy");
-    inventory.set("/hosts/node1/accept", accepted.toString());
+    inventory.set("/hosts/" + holder() + "/accept", "[firewall, network-policy]");
 
     assertThat(run(0, "install").out()).contains("workloads: true");
     assertThat(run(0, "status").out()).contains("default/deny", address + " is on " + holder());
