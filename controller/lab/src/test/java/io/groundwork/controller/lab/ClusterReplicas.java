@@ -97,12 +97,10 @@ public final class ClusterReplicas implements AutoCloseable {
     return names;
   }
 
-  /**
-   * Returns the throttles of all brokers, and the own settings of a topic, as "OWNER NAME=VALUE".
-   */
+  /** Returns the throttles of the live brokers, and a topic's settings, as "OWNER NAME=VALUE". */
   public List<String> settings(String topic) throws Exception {
     List<ConfigResource> resources = new ArrayList<>(List.of(topic(topic)));
-    List.of(0, 1, 2).forEach(id -> resources.add(broker(id)));
+    get(admin.describeCluster().nodes()).forEach(node -> resources.add(broker(node.id())));
     List<String> settings = new ArrayList<>();
     get(admin.describeConfigs(resources).all())
         .forEach((owner, config) ->
