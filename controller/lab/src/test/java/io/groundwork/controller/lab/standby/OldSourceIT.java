@@ -115,6 +115,14 @@ class OldSourceIT {
   }
 
   private void repair() throws Exception {
+    // The only broker restarts for its new logging.
+    sites.standby.set(
+        "/components/kafka/unprotected",
+        """
+        [__consumer_offsets, customers, events-eu, notes, groundwork-connect-configs,
+         groundwork-connect-offsets, groundwork-connect-status, groundwork-mirrors.internal,
+         mm2-offset-syncs.old.internal, mm2-offset-syncs.side.internal, old.checkpoints.internal]
+        """);
     assertThat(sites.inStandby(3, "install"))
         .contains("customers (delete instead of compact)", "customers: {cleanup: compact}")
         .doesNotContain("has failed");

@@ -6,6 +6,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.RestEndpoint;
+import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
@@ -120,6 +121,16 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
     InstalledMachine machine = new InstalledMachine(facts);
     Version own = machine.startedVersion(UNIT, NAME);
     return own == null ? machine.startedVersion(UNIT, Broker.NAME) : own;
+  }
+
+  /** Checks whether it was last started without {@link MirrorAdminJar}, as by version 1.3.0. */
+  boolean lacksMirrorAdmin() {
+    InstalledMachine machine = new InstalledMachine(facts);
+    return machine.hasStarted(UNIT)
+        && machine
+            .lastStart(UNIT)
+            .filter(start -> start.unitFile().contains(MirrorAdminJar.DIRECTORY))
+            .isEmpty();
   }
 
   /** Checks whether it listened when the facts were read. */

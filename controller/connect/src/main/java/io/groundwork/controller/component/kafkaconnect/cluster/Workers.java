@@ -74,6 +74,11 @@ public record Workers(
     return reachable.stream().filter(Worker::isRunning).toList();
   }
 
+  /** Checks whether a mirror's task finds its admin client, whichever worker runs it. */
+  public boolean haveMirrorAdmin() {
+    return reachable.stream().noneMatch(Worker::lacksMirrorAdmin);
+  }
+
   /** Returns the worker to ask: one that runs, if there is one. */
   public Worker queried() {
     return running().stream().findFirst().orElse(reachable.get(0));

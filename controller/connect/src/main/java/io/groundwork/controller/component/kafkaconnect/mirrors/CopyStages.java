@@ -4,7 +4,9 @@ import io.groundwork.agent.mirror.MirrorConnector;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.ConnectQuery;
 import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.resource.KafkaConnector;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.component.LiveStages;
 import io.groundwork.controller.component.NodeChanges;
 import io.groundwork.controller.component.PlanContext;
@@ -40,6 +42,9 @@ public final class CopyStages implements LiveStages {
   private final Set<Timing> done = EnumSet.noneOf(Timing.class);
   private boolean isOutdated;
 
+  /** Whether this run may give workers of an earlier release their {@link MirrorAdminJar}. */
+  private boolean addsAdmin;
+
   public CopyStages(RunControl run) {
     this.run = run;
   }
@@ -49,7 +54,30 @@ public final class CopyStages implements LiveStages {
       PlanContext planContext, Collection<Resource> drifted, long bytesPerSecond) {
     readAll(planContext);
     isOutdated = !drifted.isEmpty();
+    addsAdmin =
+        drifted.stream()
+                .anyMatch(
+                    each -> each instanceof Service service && service.unit().equals(Worker.UNIT))
+            && Workers.of(planContext).filter(each -> !each.haveMirrorAdmin()).isPresent()
+            && !ListedMirror.all(planContext.inventory()).isEmpty();
     return repairs(Timing.PREPARATION);
+  }
+
+  /** The connectors may name the admin client only after the last worker has restarted with it. */
+  private Stage useAdmin(PlanContext present) {
+    return Stage.live(
+        Timing.FOLLOW_UP,
+        "the mirrors give new copies higher limits from now on",
+        Set.of(),
+        () -> {
+          addsAdmin = false;
+          run.plan(
+                  present,
+                  run.phases(present, run.changeableHosts(), Set.of(Worker.NAME)).stream()
+                      .filter(phase -> phase.has(KafkaConnector.class))
+                      .toList())
+              .finish();
+        });
   }
 
   @Override
@@ -68,6 +96,12 @@ public final class CopyStages implements LiveStages {
       return repairs(timing);
     } else if (timing != Timing.FOLLOW_UP || done.contains(timing)) {
       return List.of();
+    }
+    if (addsAdmin) {
+      PlanContext restarted = run.refreshFacts(present);
+      if (Workers.of(restarted).filter(Workers::haveMirrorAdmin).isPresent()) {
+        return List.of(useAdmin(restarted));
+      }
     }
     if (isOutdated) {
       readAll(present);

@@ -134,7 +134,9 @@ public final class MirrorConnectors {
     // The default would refuse messages that the topic accepts.
     settings.put("producer.override.max.request.size", Integer.toString(CopyRules.LARGEST_MESSAGE));
     settings.putAll(filters(inventory, workers));
-    settings.putAll(CopyRules.of(inventory).forMirrorAdmin());
+    if (workers.haveMirrorAdmin()) {
+      settings.putAll(CopyRules.of(inventory).forMirrorAdmin());
+    }
     return settings;
   }
 
