@@ -123,7 +123,7 @@ public record Worker(Host host, WorkerRelease release, Login login, int renewal,
     return own == null ? machine.startedVersion(UNIT, Broker.NAME) : own;
   }
 
-  /** Checks whether it was last started without {@link MirrorAdminJar}, as by version 1.3.0. */
+  /** Checks whether it was last started without {@link MirrorAdminJar} on its class path. */
   boolean lacksMirrorAdmin() {
     InstalledMachine machine = new InstalledMachine(facts);
     return machine.hasStarted(UNIT)

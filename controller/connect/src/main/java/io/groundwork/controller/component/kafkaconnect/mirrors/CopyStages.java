@@ -42,7 +42,7 @@ public final class CopyStages implements LiveStages {
   private final Set<Timing> done = EnumSet.noneOf(Timing.class);
   private boolean isOutdated;
 
-  /** Whether this run may give workers of an earlier release their {@link MirrorAdminJar}. */
+  /** Whether this run may restart workers that still lack the {@link MirrorAdminJar}. */
   private boolean addsAdmin;
 
   public CopyStages(RunControl run) {
