@@ -7,7 +7,7 @@ many_brokers() {
   cat <<'YAML'
 cluster: large
 components:
-  jdk: {archive: "https://example.com/jdk-17.tar.gz"}
+  jdk: {archive: "https://example.com/jdk-25.tar.gz"}
   kafka:
     version: 4.4.0
     archive: https://example.com/kafka_2.13-4.4.0.tgz

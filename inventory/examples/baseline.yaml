@@ -17,7 +17,7 @@ components:
     transparent_hugepage: madvise
     limits: {nofile: 100000}
   jdk:
-    archive: /srv/dist/jdk-17.tar.gz
+    archive: /srv/dist/jdk-25.tar.gz
   kafka:
     version: 4.4.0
     archive: /srv/dist/kafka_2.13-4.4.0.tgz

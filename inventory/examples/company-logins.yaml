@@ -8,7 +8,7 @@ ssh:
 
 components:
   jdk:
-    archive: /srv/dist/jdk-17.tar.gz
+    archive: /srv/dist/jdk-25.tar.gz
   kafka:
     version: 4.4.0
     archive: https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz

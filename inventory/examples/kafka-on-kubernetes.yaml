@@ -25,7 +25,8 @@ components:
     storage_class: kafka-local
     size: 50Gi
     # node_port: 30092                    # for clients outside, without TLS or a login; else only pods can connect
-  kafka-console: {}                       # read-only; groundwork client --console writes its login
+  kafka-console:                          # read-only; groundwork client --console writes its login
+    image: ghcr.io/kafbat/kafka-ui:v1.5.1
 
 hosts:
   node1:

@@ -16,8 +16,8 @@ components:
       key: "https://download.docker.com/linux/{el}/gpg"
     archives:
       - name: helm                      # installs Pulsar; for the processor of the control plane
-        archive: https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz
-        sha256: 97dbeb971be4ac4b27e3839976d9564c0fb35c6f3b1da89dd1e292d236af4096
+        archive: https://get.helm.sh/helm-v4.3.3-linux-amd64.tar.gz
+        sha256: 6cdf79e68da335e67f615c89c9ff090ff4733dbfef5ee8fd5f93ffbdd7460656
     cluster: {}
   pulsar:
     directory: /data/pulsar               # volumes for ZooKeeper (20Gi), journal and ledgers (50Gi each)

@@ -13,7 +13,7 @@ sudo:
 
 components:
   jdk:
-    archive: /srv/dist/jdk-17.tar.gz
+    archive: /srv/dist/jdk-25.tar.gz
   kafka:
     version: 4.4.0
     archive: /srv/dist/kafka_2.13-4.4.0.tgz

@@ -7,7 +7,7 @@ variables:
   dist: /srv/dist
 
 components:
-  jdk: {archive: "${dist}/jdk-17.tar.gz"}
+  jdk: {archive: "${dist}/jdk-25.tar.gz"}
   kafka: {version: 4.4.0, archive: "${dist}/kafka_2.13-{version}.tgz"}
   kafka-controller: {heap: 1g}
 

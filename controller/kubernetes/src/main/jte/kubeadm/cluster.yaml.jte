@@ -55,7 +55,7 @@ ${"  "}certSANs: ${server.given().names().stream().map(YamlText::quoted).toList(
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-<%-- From 1.38 on, the kubelet takes the driver only from the runtime. --%>
+<%-- The field is to be removed. Until then, systemd is also the default of kubeadm. --%>
 @if(config.node().minorVersion().minor() < 38)
 cgroupDriver: systemd
 @endif

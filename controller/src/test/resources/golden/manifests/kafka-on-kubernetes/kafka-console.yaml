@@ -42,7 +42,7 @@ spec:
                     values: ["node3"]
       containers:
         - name: kafka-console
-          image: "ghcr.io/kafbat/kafka-ui:v1.5.0"
+          image: "ghcr.io/kafbat/kafka-ui:v1.5.1"
           env:
             - {name: KAFKA_CLUSTERS_0_NAME, value: "streams"}
             - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "kafka.kafka.svc:9092"}

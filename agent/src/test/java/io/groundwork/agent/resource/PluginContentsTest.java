@@ -17,6 +17,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PluginContentsTest {
   @TempDir Path folder;
@@ -35,8 +37,70 @@ class PluginContentsTest {
             "shop/lib/optional.jar", Zips.of(Map.of("x/New.class", classFor(25))),
             "__MACOSX/shop/lib/._shop.jar", new byte[10]);
 
-    assertThat(read(Zips.of(files)).release()).isEqualTo(Map.of(ArchiveInfo.NEEDED_JAVA, "11"));
-    assertThat(read(tarGz(files)).release()).isEqualTo(Map.of(ArchiveInfo.NEEDED_JAVA, "11"));
+    assertThat(read(Zips.of(files)).release()).containsEntry(ArchiveInfo.NEEDED_JAVA, "11");
+    assertThat(read(tarGz(files)).release()).containsEntry(ArchiveInfo.NEEDED_JAVA, "11");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PLUGIN", "OTHER_FILE", "JAVA_AGENT"})
+  void whatAnOlderJavaNeverReadsDoesNotCount(ArchiveInfo.Content content) throws IOException {
+    byte[] jar =
+        Zips.of(
+            Map.of(
+                "META-INF/MANIFEST.MF",
+                "Multi-Release: true\nPremain-Class: com.example.Shop\n".getBytes(UTF_8),
+                "META-INF/versions/25/com/example/Shop.class",
+                classFor(25),
+                "META-INF/versions/9/com/example/Shop.class",
+                classFor(9),
+                "module-info.class",
+                classFor(9),
+                "com/example/Shop.class",
+                classFor(11),
+                "com/example/Short.class",
+                new byte[3]));
+
+    assertThat(ArchiveInfo.of(Files.write(folder.resolve("a.jar"), jar), content).release())
+        .containsEntry(ArchiveInfo.NEEDED_JAVA, "11")
+        .doesNotContainValue("25");
+  }
+
+  @Test
+  void aJarWithItsLibrariesNeedsItsOldestJavaAndNamesItsNewerPackages() throws IOException {
+    byte[] jar =
+        Zips.of(
+            Map.of(
+                "module-info.class", classFor(25),
+                "com/example/Reporter.class", classFor(21),
+                "org/library/Old.class", classFor(8)));
+    Path file = Files.write(folder.resolve("a.jar"), jar);
+
+    assertThat(ArchiveInfo.of(file, ArchiveInfo.Content.OTHER_FILE).release())
+        .isEqualTo(
+            Map.of(ArchiveInfo.NEEDED_JAVA, "8", ArchiveInfo.neededJavaOf("com.example"), "21"));
+  }
+
+  @Test
+  void anAgentNeedsTheJavaOfItsPremainClass() throws IOException {
+    byte[] jar =
+        Zips.of(
+            Map.of(
+                "META-INF/MANIFEST.MF", "Premain-Class: a.Agent\n".getBytes(UTF_8),
+                "a/Agent.class", classFor(21),
+                "org/library/Old.class", classFor(8)));
+    Path file = Files.write(folder.resolve("a.jar"), jar);
+
+    assertThat(ArchiveInfo.of(file, ArchiveInfo.Content.JAVA_AGENT).release())
+        .isEqualTo(Map.of(ArchiveInfo.NEEDED_JAVA, "21"));
+  }
+
+  @Test
+  void aFileThatIsNoWholeJarNeedsNoJava() throws IOException {
+    for (byte[] bytes : List.of(new byte[0], "kind: Pod".getBytes(UTF_8), cut(connector(25)))) {
+      Path file = Files.write(folder.resolve("other"), bytes);
+
+      assertThat(ArchiveInfo.of(file, ArchiveInfo.Content.OTHER_FILE).release()).isEmpty();
+    }
   }
 
   @Test

@@ -14,11 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
@@ -48,7 +51,7 @@ public record ArchiveInfo(
   /** Key in {@code release} of a plug-in that is one jar, and is not unpacked. */
   public static final String SINGLE_JAR = "single-jar";
 
-  /** Key in {@code release} of the Java that the declared classes of a plug-in need. */
+  /** Key in {@code release} of the Java that a plug-in or a jar needs. */
   public static final String NEEDED_JAVA = "needed-java";
 
   /** Key in {@code release} of the version that the manifest of a Java agent states. */
@@ -83,6 +86,11 @@ public record ArchiveInfo(
     JAVA_AGENT
   }
 
+  /** Returns the key in {@code release} for a package that needs more than {@link #NEEDED_JAVA}. */
+  public static String neededJavaOf(String javaPackage) {
+    return NEEDED_JAVA + "/" + javaPackage;
+  }
+
   /**
    * Reads an archive.
    *
@@ -101,11 +109,18 @@ public record ArchiveInfo(
   private static ArchiveInfo ofJavaAgent(Path file) throws IOException {
     try (JarFile jar = new JarFile(file.toFile(), false)) {
       Manifest manifest = jar.getManifest();
-      if (manifest == null || manifest.getMainAttributes().getValue("Premain-Class") == null) {
+      Attributes main = manifest == null ? new Attributes() : manifest.getMainAttributes();
+      String premain = main.getValue("Premain-Class");
+      if (premain == null) {
         throw new IOException("its manifest has no Premain-Class");
       }
-      String version = manifest.getMainAttributes().getValue("Implementation-Version");
-      Map<String, String> release = version == null ? Map.of() : Map.of(AGENT_VERSION, version);
+      ClassVersions versions = new ClassVersions();
+      versions.add(jar, List.of(premain));
+      Map<String, String> release = versions.release();
+      String version = main.getValue("Implementation-Version");
+      if (version != null) {
+        release.put(AGENT_VERSION, version);
+      }
       return new ArchiveInfo("", Files.size(file), release, List.of());
     }
   }
@@ -141,12 +156,22 @@ public record ArchiveInfo(
     }
   }
 
-  /** Reads a file that is not a release. If it is an archive of images, reads their names. */
+  /** Reads a file that is not a release. It may be an archive of images, or a jar. */
   static ArchiveInfo ofOtherFile(Path file) throws IOException {
     List<String> images = images(Files.newInputStream(file));
     Map<String, String> release =
-        images.isEmpty() ? Map.of() : Map.of(IMAGES, String.join(" ", images));
+        images.isEmpty() ? neededJava(file) : Map.of(IMAGES, String.join(" ", images));
     return new ArchiveInfo("", Files.size(file), release, List.of());
+  }
+
+  private static Map<String, String> neededJava(Path file) throws IOException {
+    ClassVersions versions = new ClassVersions();
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      versions.add(jar, PluginContents.declaredClasses(jar));
+    } catch (ZipException | EOFException e) {
+      return Map.of(); // It is another kind of file, such as a manifest.
+    }
+    return versions.release();
   }
 
   /** Returns the names of the images in an archive, and closes it. Other files have none. */

@@ -3,7 +3,6 @@ package io.groundwork.agent.resource.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,12 +29,9 @@ public final class PluginContents {
   /** No plug-in is larger when it is unpacked. */
   private static final long MOST_BYTES = 4L << 30;
 
-  /** Class files of Java N have the version N + 44. */
-  private static final int JAVA_OFFSET = 44;
-
   private long bytes;
   private boolean hasJar;
-  private int java;
+  private final ClassVersions versions = new ClassVersions();
 
   private PluginContents() {}
 
@@ -60,9 +56,7 @@ public final class PluginContents {
     if (!contents.hasJar) {
       throw new IOException("it has no jar with classes");
     }
-    if (contents.java > 0) {
-      release.put(ArchiveInfo.NEEDED_JAVA, Integer.toString(contents.java));
-    }
+    release.putAll(contents.versions.release());
     return new ArchiveInfo("", contents.bytes, release, List.of());
   }
 
@@ -116,9 +110,7 @@ public final class PluginContents {
       for (ZipEntry entry : Collections.list(jar.entries())) {
         hasClasses |= entry.getName().endsWith(".class");
       }
-      for (String name : declaredClasses(jar)) {
-        java = Math.max(java, javaOf(jar, name));
-      }
+      versions.add(jar, declaredClasses(jar));
       hasJar |= hasClasses;
       return hasClasses;
     }
@@ -137,16 +129,5 @@ public final class PluginContents {
       }
     }
     return classes;
-  }
-
-  /** Returns the Java that a class was compiled for; 0 if it is in another jar. */
-  private static int javaOf(ZipFile jar, String className) throws IOException {
-    ZipEntry entry = jar.getEntry(className.replace('.', '/') + ".class");
-    if (entry == null) {
-      return 0;
-    }
-    DataInputStream header = new DataInputStream(jar.getInputStream(entry));
-    header.skipNBytes(Integer.BYTES + Short.BYTES);
-    return header.readUnsignedShort() - JAVA_OFFSET;
   }
 }

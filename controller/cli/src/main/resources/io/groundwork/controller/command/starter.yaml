@@ -22,7 +22,7 @@ components:
     firewall: open                   # where firewalld runs, opens the ports for these hosts and for clients
     # clients: [192.0.2.0/24]        # your applications' networks; needs a running firewalld, which admits none without them
   jdk:
-    archive: <path or URL of a JDK 17 tarball>
+    archive: <path or URL of a JDK 25 tarball>   # 17 for Kafka before 4.2
   kafka:
     version: <such as 4.4.0>
     archive: <path or URL of kafka_2.13-VERSION.tgz>

@@ -214,11 +214,11 @@ class ComponentPreflightTest {
   }
 
   @Test
-  void java24IsRefusedForKafkaAndUnknownVersionsAreWarnings() {
+  void anAncientJavaIsRefusedAndUnknownVersionsAreWarnings() {
     cluster.jdk("24.0.1", "x86_64");
     assertThat(findings())
         .contains(
-            "E node1 java-version: Kafka 3.9.1 on Java 24.0.1",
+            "W node1 java-version: Kafka 3.9.1 on Java 24.0.1",
             "W node1 java-version: ZooKeeper 3.8.4 on Java 24.0.1");
     cluster.jdk("1.8.0_392", "amd64");
     assertThat(findings()).isEmpty();

@@ -8,6 +8,7 @@ import io.groundwork.agent.history.RunHistory;
 import io.groundwork.agent.history.RunNote;
 import io.groundwork.agent.resource.FoundRecord;
 import io.groundwork.agent.resource.KafkaAccounts;
+import io.groundwork.agent.resource.Unit;
 import io.groundwork.controller.component.security.PlainPasswords;
 import io.groundwork.controller.component.shared.installed.ClusterRecord;
 import io.groundwork.controller.component.shared.installed.InstalledCluster;
@@ -135,6 +136,24 @@ class StoredRecordsTest {
   @ValueSource(strings = {"1.5.0", "1.6.0"})
   void theBrokerKeepsItsPasswordsForPlain(String version) throws IOException {
     assertKept(version, "kafka", PlainPasswords.PATH);
+  }
+
+  /** One line has the digests of the tarballs, which the sample lacks. */
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka", "kafka-controller"})
+  void anUnchangedInventoryKeepsJava17AndItsUnits(String component) throws IOException {
+    PlanContextBuilder cluster =
+        ReleasedCluster.installed(node("1.6.0")).jdk("17.0.21.1", "x86_64");
+    String started =
+        Files.readString(
+            record(
+                "1.6.0",
+                "started/%1$s.service/etc/systemd/system/%1$s.service".formatted(component)));
+    String digests = "GROUNDWORK_UNIT=\\w+";
+
+    assertThat(cluster.resource(Unit.class, component, "node1").content().replaceFirst(digests, ""))
+        .contains("ExecStart=/opt/jdk/17.0.21.1/bin/java ")
+        .isEqualTo(started.replaceFirst(digests, ""));
   }
 
   private static void assertKept(String version, String component, String path) throws IOException {

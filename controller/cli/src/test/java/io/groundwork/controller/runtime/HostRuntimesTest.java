@@ -176,8 +176,8 @@ class HostRuntimesTest {
     StarterArchives folder = offerFolder();
 
     assertThat(chosen("node1", OLD)).startsWith("OpenJDK25U");
-    assertThat(fetched).doesNotContain(Temurin.X64.url());
-    assertThat(folder.jdks().java17("x86_64")).contains("archive: " + Temurin.X64.url());
+    assertThat(fetched).doesNotContain(Temurin.X64_17.url());
+    assertThat(folder.jdks().java17("x86_64")).contains("archive: " + Temurin.X64_17.url());
   }
 
   @Test

@@ -30,13 +30,13 @@ final class ArchiveMetadataCache {
   private static final String NUMBER = "[0-9]{1,18}";
 
   /** Is raised when more is read from archives, so that earlier entries are not used. */
-  private static final String FORMAT = "4";
+  private static final String FORMAT = "5";
 
   /**
    * The formats that still serve for what a host has read. To replace such an entry, a host must
    * download the archive again, and its server may no longer have it.
    */
-  private static final Set<String> FORMATS_OF_HOSTS = Set.of("2", FORMAT);
+  private static final Set<String> FORMATS_OF_HOSTS = Set.of("2", "4", FORMAT);
 
   private final Path directory;
 

@@ -26,7 +26,7 @@ public final class ProgramChecklist implements Checklist {
   public static final Check JAVA_VERSION =
       Check.of(
           "java-version",
-          "this release does not run on this Java version (error), or is not known to be tested with it (warning)");
+          "this release, a jar of kafka.plugins or one of the jvm_options does not work on this Java version (error), or the release is not known to be tested with it (warning)");
   public static final Check JDK_ARCHIVE =
       Check.of("jdk-archive", "the tarball contains no JDK, or one for another processor");
   public static final Check JMX_AGENT =

@@ -12,6 +12,7 @@ import io.groundwork.agent.resource.HostsFile;
 import io.groundwork.agent.takeover.TakeoverTarget;
 import io.groundwork.controller.checklist.ProgramChecklist;
 import io.groundwork.controller.report.Check;
+import io.groundwork.inventory.value.Version;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ public final class HostRequirements {
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final Set<String> names = new LinkedHashSet<>();
   private final List<String> options = new ArrayList<>();
+  private final Map<String, Version> programs = new TreeMap<>();
   private final List<TakeoverTarget> takeovers = new ArrayList<>();
   private final Set<String> packages = new LinkedHashSet<>();
   private final Set<String> keyUrls = new LinkedHashSet<>();
@@ -128,6 +131,16 @@ public final class HostRequirements {
   public HostRequirements request(Collection<? extends FactRequest<?>> more) {
     requests.addAll(more);
     return this;
+  }
+
+  /** Adds a program that runs or installs containers, for the check of known vulnerabilities. */
+  public HostRequirements program(String name, Version version) {
+    programs.put(name, version);
+    return this;
+  }
+
+  public Map<String, Version> programs() {
+    return new TreeMap<>(programs);
   }
 
   /** Adds the properties that the inventory sets for the service. They may contain secrets. */

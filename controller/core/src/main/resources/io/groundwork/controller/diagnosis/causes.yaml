@@ -381,7 +381,7 @@
 
 - name: java-too-new
   pattern: 'UnsupportedOperationException: getSubject is (?:not supported|supported only if a security manager is allowed)'
-  means: the Java version of this host is too new for this release, which needs a login method that Java 24 removed
+  means: the Java version of this host is too new for this release, which needs a login method that fails from Java 23 on
   next: Set jdk.archive or jdk.package to Java 17.
   lasts: true
 

@@ -5,6 +5,9 @@
 #   Kafka      2026-11-21  kafka.apache.org/cve-list, and its records in CVEProject/cvelistV5
 #   ZooKeeper  2026-11-16  zookeeper.apache.org/security.html, security.apache.org/projects/zookeeper
 #   JDK        2026-11-23  openjdk.org/groups/vulnerability/advisories; version of the newest update: Eclipse Temurin
+#   containerd 2027-01-02  releases/*.toml in containerd/containerd, and golang/vulndb
+#   runc       2027-01-02  CHANGELOG.md in opencontainers/runc, and golang/vulndb
+#   helm       2027-01-02  the blog in helm/helm-www, and golang/vulndb
 #
 # A row has the product, the name of the vulnerability, what an attacker can do, the affected versions, and the
 # versions that fix it. 'A to B' includes B, 'A before B' does not. Rows that matter only with some setting have
@@ -12,7 +15,8 @@
 #
 # Left out: vulnerabilities of clients, Kafka Connect and Kafka Streams; those fixed before Kafka 3.5 and ZooKeeper
 # 3.5.5; CVE-2026-41115, an error in Kafka's documentation; OpenJDK's updates of 2026-10-21 and 2026-10-24, which
-# only remove certificates, and those before July 2026.
+# only remove certificates, and those before July 2026. Of containerd, runc and helm: those fixed before July 2025, and fixes in
+# series that have ended. Where only release notes name an advisory, it affects the series from the oldest to the newest with a fix.
 
 date: 2026-11-23
 vulnerabilities:
@@ -224,3 +228,183 @@ vulnerabilities:
     effect: 9
     affected: 17 to 17.0.19, 21 to 21.0.11, 25 to 25.0.3
     fixed: 17.0.20, 21.0.12, 25.0.4
+
+  # --- containerd ---
+
+  - product: containerd
+    name: CVE-2026-53488
+    effect: a label of an image can run commands as root on the node
+    affected: 1.7.0 before 1.7.33, 2.0.0 before 2.0.10, 2.1.0 before 2.1.9, 2.2.0 before 2.2.5, 2.3.0 before 2.3.2
+    fixed: 2.0.10, 2.3.2
+
+  - product: containerd
+    name: CVE-2026-95837
+    effect: a container that is restored from a checkpoint escapes its security context
+    affected: 2.1.0 before 2.2.7, 2.3.0 before 2.3.4
+    fixed: 2.3.4
+
+  - product: containerd
+    name: CVE-2026-50195, CVE-2026-53489 and CVE-2026-53492
+    effect: a checkpoint can replace the tags of images, read files of the node, and claim its devices
+    affected: 2.1.0 before 2.1.9, 2.2.0 before 2.2.5, 2.3.0 before 2.3.2
+    fixed: 2.3.2
+
+  - product: containerd
+    name: CVE-2026-46680
+    effect: an image can run as root in spite of runAsNonRoot
+    affected: 1.7.27 before 1.7.32, 2.0.4 before 2.0.9, 2.1.0 before 2.1.8, 2.2.0 before 2.2.4, 2.3.0 before 2.3.1
+    fixed: 2.0.9, 2.3.1
+
+  - product: containerd
+    name: CVE-2024-25621
+    effect: users of the node can gain rights through containerd's directories
+    affected: 1.0.0 before 1.7.29, 2.0.0 before 2.0.7, 2.1.0 before 2.1.5
+    fixed: 2.0.7
+
+  - product: containerd
+    name: CVE-2026-95839
+    effect: an image can crash containerd
+    affected: 2.2.0 before 2.2.10, 2.3.0 before 2.3.7, 2.4.0 before 2.4.2
+    fixed: 2.3.7, 2.4.2
+
+  - product: containerd
+    name: CVE-2026-53490, CVE-2026-156993 and CVE-2026-156994
+    effect: fixed on 2026-12-22
+    affected: 2.0.0 before 2.0.15, 2.1.0 before 2.3.9, 2.4.0 before 2.4.4
+    fixed: 2.0.15, 2.3.9, 2.4.4
+
+  - product: containerd
+    name: CVE-2026-53493
+    effect: the index of an image can exhaust the node during a pull
+    affected: 1.0.0 before 1.7.36, 2.0.0 before 2.0.13, 2.1.0 before 2.2.9, 2.3.0 before 2.3.6, 2.4.0 before 2.4.1
+    fixed: 2.0.13, 2.3.6, 2.4.1
+
+  - product: containerd
+    name: CVE-2026-53495
+    effect: the probes and hooks of a pod can exhaust the node's memory
+    affected: 1.0.0 before 1.7.35, 2.0.0 before 2.0.12, 2.2.0 before 2.2.8, 2.3.0 before 2.3.5
+    fixed: 2.0.12, 2.3.5
+
+  - product: containerd
+    name: CVE-2026-95838
+    effect: the layers of an image can exhaust the node while they are unpacked
+    affected: 1.0.0 before 1.7.35, 2.0.0 before 2.0.12, 2.2.0 before 2.2.8, 2.3.0 before 2.3.5
+    fixed: 2.0.12, 2.3.5
+
+  - product: containerd
+    name: CVE-2026-47262
+    effect: the groups of an image can exhaust containerd
+    affected: 1.7.0 before 1.7.33, 2.0.0 before 2.0.10, 2.1.0 before 2.1.9, 2.2.0 before 2.2.5, 2.3.0 before 2.3.2
+    fixed: 2.0.10, 2.3.2
+
+  - product: containerd
+    name: CVE-2025-64329
+    effect: attaching to a container can exhaust the node's memory
+    affected: 1.0.0 before 1.7.29, 2.0.0 before 2.0.7, 2.1.0 before 2.1.5
+    fixed: 2.0.7
+
+  - product: containerd
+    name: GHSA-hc94-p972-ch66
+    effect: fixed on 2026-10-13
+    affected: 2.0.0 before 2.0.14, 2.1.0 before 2.2.10, 2.3.0 before 2.3.7, 2.4.0 before 2.4.2
+    fixed: 2.0.14, 2.3.7, 2.4.2
+
+  - product: containerd
+    name: GHSA-8647-2jxj-p2rc
+    effect: fixed on 2026-10-13
+    affected: 2.2.0 before 2.2.10, 2.3.0 before 2.3.7, 2.4.0 before 2.4.2
+    fixed: 2.3.7, 2.4.2
+
+  - product: containerd
+    name: GHSA-5p7c-hggf-c748
+    effect: fixed on 2026-10-13
+    affected: 2.2.0 before 2.2.10, 2.3.0 before 2.3.7
+    fixed: 2.3.7
+
+  # --- runc ---
+
+  - product: runc
+    name: CVE-2025-31133, CVE-2025-52565 and CVE-2025-52881
+    effect: a container can escape to the node
+    affected: 1.0.0 before 1.2.8, 1.3.0 before 1.3.3
+    fixed: 1.4.0
+
+  - product: runc
+    name: CVE-2026-151720
+    effect: through a mount with tmpcopyup, a container can read and write files of the node
+    affected: 1.4.0 before 1.4.5, 1.5.0 before 1.5.4, 1.6.0 before 1.6.1
+    fixed: 1.4.5, 1.5.4, 1.6.1
+
+  - product: runc
+    name: CVE-2026-119101
+    effect: an image that is restored from a checkpoint can mount any directory of the node
+    affected: 1.3.0 before 1.3.7, 1.4.0 before 1.4.4, 1.5.0 before 1.5.3
+    fixed: 1.4.4, 1.5.3, 1.6.0
+
+  - product: runc
+    name: CVE-2026-135844
+    effect: a huge /etc/passwd in an image can exhaust the node's memory
+    affected: 1.5.0 before 1.5.4
+    fixed: 1.5.4, 1.6.0
+
+  - product: runc
+    name: CVE-2026-41579
+    effect: an image whose /dev is a link can change some files of the node
+    affected: 1.0.0 before 1.3.6, 1.4.0 before 1.4.3
+    fixed: 1.4.3, 1.5.0
+
+  # --- helm ---
+
+  - product: helm
+    name: CVE-2025-53547
+    effect: a chart can run code when its dependencies are updated
+    affected: 3.0.0 before 3.18.4
+    fixed: 3.18.4
+
+  - product: helm
+    name: CVE-2026-35204 and CVE-2026-35205
+    effect: a plug-in can write any file, and be installed without its signature
+    affected: 4.0.0 before 4.1.4
+    fixed: 4.1.4
+
+  - product: helm
+    name: GHSA-7jrj-346p-74mh
+    effect: a repository can replace the cached chart of another one
+    affected: 4.0.0 to 4.3.2
+    fixed: 4.3.3
+
+  - product: helm
+    name: GHSA-93vf-7wpc-3qjq
+    effect: the schema of a chart can make helm fetch any URL or file
+    affected: 3.0.0 to 3.22.1, 4.0.0 to 4.3.2
+    fixed: 3.22.2, 4.3.3
+
+  - product: helm
+    name: GHSA-57p9-mwjh-ccg7, GHSA-h9jf-x595-f46h and GHSA-2hw7-vh8c-mm54
+    effect: a chart or a repository can exhaust the memory
+    affected: 3.0.0 to 3.22.1, 4.0.0 to 4.3.2
+    fixed: 3.22.2, 4.3.3
+
+  - product: helm
+    name: GHSA-pc4m-vgvp-h97q
+    effect: dependencies without a signature pass --verify
+    affected: 3.0.0 to 3.22.1, 4.0.0 to 4.3.2
+    fixed: 3.22.2, 4.3.3
+
+  - product: helm
+    name: GHSA-qjw6-785x-f32h
+    effect: the registries of a chart's dependencies get your password
+    affected: 3.0.0 to 3.22.1, 4.0.0 to 4.3.2
+    fixed: 3.22.2, 4.3.3
+
+  - product: helm
+    name: CVE-2026-35206
+    effect: the name of a chart can redirect its unpacking
+    affected: 3.0.0 before 3.20.2
+    fixed: 3.20.2
+
+  - product: helm
+    name: CVE-2025-55198 and CVE-2025-55199
+    effect: a chart can crash helm, or exhaust the memory
+    affected: 3.0.0 before 3.18.5
+    fixed: 3.18.5

@@ -183,7 +183,8 @@ public final class InspectedInventory {
     String reason = "for " + platform.arch() + " with " + platform.libc();
     if (starter.needed(ownRoles).contains(HostJdk.NAME)) {
       return Optional.of(
-          new FittedSetting(HostJdk.NAME, archives.jdks().fitting(platform), reason));
+          new FittedSetting(
+              HostJdk.NAME, archives.jdks().fitting(platform, starter.java(archives)), reason));
     }
     Path own = Path.of(System.getProperty("java.home"));
     if (JdkPrograms.requirements(own)
@@ -191,7 +192,9 @@ public final class InspectedInventory {
         .isPresent()) {
       return Optional.empty();
     }
-    List<String> lines = StarterInventory.nested("runtime_jdk:", archives.jdks().fitting(platform));
+    List<String> lines =
+        StarterInventory.nested(
+            "runtime_jdk:", archives.jdks().fitting(platform, starter.java(archives)));
     return Optional.of(
         new FittedSetting(
             StarterInventory.AGENT, lines, reason + ", where Groundwork's own Java does not run"));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,20 +26,26 @@ public final class StarterArchives {
       APACHE + "zookeeper/zookeeper-{version}/apache-zookeeper-{version}-bin.tar.gz";
   private static final String KAFKA_URL = APACHE + "kafka/{version}/kafka_2.13-{version}.tgz";
 
-  private static final String HELM_URL = "https://get.helm.sh/helm-v4.2.0-";
+  private static final String KAFKA_4 = "4.4.0";
+
+  /** The default of the setting is older, so that an unchanged inventory keeps its version. */
+  private static final String CONSOLE_IMAGE = "ghcr.io/kafbat/kafka-ui:v1.5.1";
+
+  private static final String HELM_URL = "https://get.helm.sh/helm-v4.3.3-";
   private static final Map<String, String> HELM_DIGESTS =
       Map.of(
           "linux-amd64",
-          "97dbeb971be4ac4b27e3839976d9564c0fb35c6f3b1da89dd1e292d236af4096",
+          "6cdf79e68da335e67f615c89c9ff090ff4733dbfef5ee8fd5f93ffbdd7460656",
           "linux-arm64",
-          "1f8de130dfbd04de64978e7b852a7a547be1404956a366608276d2520b678670");
+          "4df87b2eb63600185b960efb3eb16524e4cc50a0165555943639fae4ca462637");
 
   /** The archives by component. Kafka with ZooKeeper is another release than Kafka alone. */
   private static final Map<String, Release> RELEASES =
       Map.of(
           "kafka",
           new Release(
-              "kafka_2\\.13-(4[0-9.]+)\\.tgz", List.of("version: 4.4.0", "archive: " + KAFKA_URL)),
+              "kafka_2\\.13-(4[0-9.]+)\\.tgz",
+              List.of("version: " + KAFKA_4, "archive: " + KAFKA_URL)),
           "kafka with zookeeper",
           new Release(
               "kafka_2\\.13-(3[0-9.]+)\\.tgz", List.of("version: 3.9.2", "archive: " + KAFKA_URL)),
@@ -86,11 +93,20 @@ public final class StarterArchives {
 
   /** Returns the lines with the component's version, archive and digest; empty if unknown. */
   List<String> settings(String component) throws IOException {
+    if (component.equals("kafka-console")) {
+      return List.of("image: " + CONSOLE_IMAGE);
+    }
     Release release = RELEASES.get(component);
     if (release == null) {
       return List.of();
     }
     return settings(release);
+  }
+
+  /** Returns the version of the Kafka without ZooKeeper that {@link #settings} chooses. */
+  Version kafka4() throws IOException {
+    Release release = Objects.requireNonNull(RELEASES.get("kafka"));
+    return newest(release).map(release::version).orElse(Version.parse(KAFKA_4));
   }
 
   /** Returns the lines for one release of Kafka, built with a version of Scala such as 2.13. */

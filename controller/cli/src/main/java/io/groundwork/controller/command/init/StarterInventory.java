@@ -3,6 +3,7 @@ package io.groundwork.controller.command.init;
 import io.groundwork.controller.command.init.HostArguments.HostArgument;
 import io.groundwork.controller.component.MemberComponent;
 import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.ComponentSchema;
@@ -117,7 +118,7 @@ public final class StarterInventory {
       throws IOException {
     StarterArchives folder = new StarterArchives(archives);
     Map<String, List<String>> settings = new LinkedHashMap<>(further);
-    settings.putAll(withJdk(folder.jdks().newest(oldestJava())));
+    settings.putAll(withJdk(folder.jdks().newest(java(folder))));
     return """
     # The inventory. %s describes all settings.
     cluster: lab
@@ -184,9 +185,14 @@ public final class StarterInventory {
     return Stream.concat(Stream.of(encryption), USERS.stream()).toList();
   }
 
-  /** ZooKeeper and its Kafka 3 run on Java 8. Kafka 4 and the agent do not. */
-  int oldestJava() {
-    return roles.contains("zookeeper") ? 8 : 17;
+  /** Returns the releases of Java on which the services run, the preferred one first. */
+  List<Integer> java(StarterArchives archives) throws IOException {
+    if (roles.contains("zookeeper")) {
+      return List.of(17, 21, 11, 8);
+    }
+    boolean isOlder =
+        needed().contains("kafka") && JavaVersionCheck.recommendedJava(archives.kafka4()) == 17;
+    return isOlder ? List.of(17, 21) : List.of(25, 21, 17);
   }
 
   /** Returns settings by component with a JDK: for the services, or else only for the agent. */

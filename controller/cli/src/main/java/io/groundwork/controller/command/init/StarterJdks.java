@@ -53,27 +53,32 @@ public final class StarterJdks {
               .toList();
     }
     List<Supplier<ArchiveSpec>> all = new ArrayList<>();
-    java17First().forEach(file -> all.add(() -> spec(file)));
-    for (Temurin build : Temurin.values()) {
+    inOrderOf(List.of(17)).forEach(file -> all.add(() -> spec(file)));
+    for (Temurin build : List.of(Temurin.X64_17, Temurin.AARCH64_17)) {
       all.add(() -> new ArchiveSpec(HostJdk.NAME, null, build.url(), null, build.sha256(), null));
     }
     offered = new OfferedJdks("--archives", all);
   }
 
-  /** Returns the JDKs for the agent: those of the folder, then the downloads. */
+  /** Returns the JDKs for the agent of an adoption: those of the folder, then the downloads. */
   public OfferedJdks offered() {
     return offered;
   }
 
-  /** Returns the lines for unknown machines: for x86_64, unless the folder has only another JDK. */
-  List<String> newest(int oldestJava) throws IOException {
+  /**
+   * Returns the lines for unknown machines: for x86_64, unless the folder has only another JDK.
+   *
+   * @param java the releases that a tarball may have, the preferred one first
+   */
+  List<String> newest(List<Integer> java) throws IOException {
     String usual = Temurin.X64.arch();
-    return lines(Stream.concat(named(usual, oldestJava), forLinux(oldestJava)).findFirst(), usual);
+    return lines(
+        Stream.concat(named(usual, java), forLinux(java)).findFirst(), usual, java.getFirst());
   }
 
   /** Returns the lines for a processor, by the names of the tarballs. */
-  List<String> newest(String arch, int oldestJava) throws IOException {
-    return lines(named(arch, oldestJava).findFirst(), arch);
+  List<String> newest(String arch, List<Integer> java) throws IOException {
+    return lines(named(arch, java).findFirst(), arch, java.getFirst());
   }
 
   /**
@@ -82,10 +87,9 @@ public final class StarterJdks {
    */
   public List<String> java17(String arch) throws IOException {
     return lines(
-        named(arch, 17)
-            .filter(file -> isJava17(file) && offered.fitsAllHosts(() -> spec(file)))
-            .findFirst(),
-        arch);
+        named(arch, List.of(17)).filter(file -> offered.fitsAllHosts(() -> spec(file))).findFirst(),
+        arch,
+        17);
   }
 
   /**
@@ -93,22 +97,26 @@ public final class StarterJdks {
    *
    * @throws InvalidInputException if a tarball is damaged
    */
-  List<String> fitting(Platform platform) throws IOException {
+  List<String> fitting(Platform platform, List<Integer> java) throws IOException {
     List<String> lines = fitting.get(platform);
     if (lines == null) {
       lines =
           lines(
-              java17First().stream().filter(file -> fits(file, platform)).findFirst(),
-              platform.arch());
+              inOrderOf(java).filter(file -> fits(file, platform, java)).findFirst(),
+              platform.arch(),
+              java.getFirst());
       fitting.put(platform, lines);
     }
     return lines;
   }
 
-  private static boolean fits(Path file, Platform platform) {
+  private static boolean fits(Path file, Platform platform, List<Integer> java) {
     try {
       ArchiveInfo jdk = ArchiveInfo.of(file, ArchiveInfo.Content.UNVERSIONED_RELEASE);
-      return jdk.release().getOrDefault("JAVA_VERSION", "").matches("(1[7-9]|[2-9]\\d).*")
+      Version version = Version.tryParse(jdk.release().getOrDefault("JAVA_VERSION", ""));
+      return version != null
+          && version.atLeast("17")
+          && java.contains(version.number(0))
           && jdk.programs().stream().anyMatch(needs -> needs.unmetBy(platform).isEmpty());
     } catch (IOException e) {
       throw new InvalidInputException(
@@ -118,29 +126,33 @@ public final class StarterJdks {
     }
   }
 
-  private static List<String> lines(Optional<Path> file, String arch) throws IOException {
+  private static List<String> lines(Optional<Path> file, String arch, int java) throws IOException {
     if (file.isPresent()) {
       return new LocalTarball(file.get()).lines(file.get().toString());
     }
-    return Temurin.of(arch)
+    return Temurin.of(arch, java)
         .map(build -> List.of("archive: " + build.url(), "sha256: " + build.sha256()))
         .orElse(
-            List.of("archive: " + YamlText.quoted("<path or URL of a JDK 17 for " + arch + ">")));
+            List.of(
+                "archive: "
+                    + YamlText.quoted("<path or URL of a JDK " + java + " for " + arch + ">")));
   }
 
-  private List<Path> java17First() {
-    return newestFirst.stream().sorted(Comparator.comparing(file -> !isJava17(file))).toList();
-  }
-
-  private Stream<Path> forLinux(int oldestJava) {
+  /** Returns all tarballs. Those whose names have none of these releases come last. */
+  private Stream<Path> inOrderOf(List<Integer> java) {
     return newestFirst.stream()
+        .sorted(Comparator.comparingInt(file -> -java.reversed().indexOf(version(file).number(0))));
+  }
+
+  private Stream<Path> forLinux(List<Integer> java) {
+    return inOrderOf(java)
         .filter(file ->
-            version(file).number(0) >= oldestJava && !OTHER_SYSTEM.matcher(name(file)).find());
+            java.contains(version(file).number(0)) && !OTHER_SYSTEM.matcher(name(file)).find());
   }
 
   /** Returns the tarballs whose names have this processor, or none. */
-  private Stream<Path> named(String arch, int oldestJava) {
-    return forLinux(oldestJava)
+  private Stream<Path> named(String arch, List<Integer> java) {
+    return forLinux(java)
         .filter(file ->
             PROCESSOR
                 .matcher(name(file))
@@ -148,10 +160,6 @@ public final class StarterJdks {
                 .map(word ->
                     word.group().replaceAll("x64|amd64", "x86_64").replace("arm64", "aarch64"))
                 .allMatch(arch::equals));
-  }
-
-  private static boolean isJava17(Path file) {
-    return version(file).atLeast("17") && !version(file).atLeast("18");
   }
 
   private static Version version(Path file) {

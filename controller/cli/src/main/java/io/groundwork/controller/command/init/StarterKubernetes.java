@@ -49,7 +49,7 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
     }
     if (!hasCgroup1) {
       lines.add(
-          "  # Kubernetes 1.38 needs containerd 2, which Debian lacks. These are for "
+          "  # Debian has only containerd 1, which Kubernetes 1.39 is to drop. These are for "
               + arch
               + ".");
       lines.add("  # Without them, the nodes get their package of containerd.");

@@ -84,8 +84,8 @@ public final class StarterVagrant {
     settings.putAll(
         starter.withJdk(
             processor.isEmpty()
-                ? jdks.newest(starter.oldestJava())
-                : jdks.newest(processor.get().arch(), starter.oldestJava())));
+                ? jdks.newest(starter.java(archives))
+                : jdks.newest(processor.get().arch(), starter.java(archives))));
     return """
     # The inventory. %s describes all settings.
     cluster: vagrant

@@ -270,12 +270,25 @@ class InspectedInventoryTest {
     String own = JdkPrograms.requirements(home).orElseThrow().arch();
     StarterJdks jdks = new StarterJdks(folder);
 
-    assertThat(jdks.fitting(new Platform(own, "glibc 2.99", Set.of(), Set.of())).get(0))
+    assertThat(
+            jdks.fitting(new Platform(own, "glibc 2.99", Set.of(), Set.of()), List.of(25, 21, 17))
+                .get(0))
         .contains(tarball);
-    assertThat(jdks.fitting(new Platform(own, "glibc 2.1", Set.of(), Set.of())).get(0))
+    assertThat(
+            jdks.fitting(new Platform(own, "glibc 2.1", Set.of(), Set.of()), List.of(25, 21, 17))
+                .get(0))
+        .contains("temurin25");
+    assertThat(
+            new StarterJdks(folder)
+                .fitting(new Platform(own, "glibc 2.99", Set.of(), Set.of()), List.of(17, 21))
+                .get(0))
+        .as("the tarball has Java 25, whatever its name says")
         .contains("temurin17");
-    assertThat(jdks.fitting(new Platform("s390x", "glibc 2.99", Set.of(), Set.of())).get(0))
-        .contains("<path or URL of a JDK 17 for s390x>");
+    assertThat(
+            jdks.fitting(
+                    new Platform("s390x", "glibc 2.99", Set.of(), Set.of()), List.of(25, 21, 17))
+                .get(0))
+        .contains("<path or URL of a JDK 25 for s390x>");
   }
 
   @Test
@@ -311,7 +324,7 @@ class InspectedInventoryTest {
     machine(STOCK);
     Files.createFile(folder.resolve("helm-v4.3.0-linux-amd64.tar.gz"));
     assertThat(text("pulsar"))
-        .contains("https://get.helm.sh/helm-v4.2.0-linux-arm64.tar.gz", "sha256: 1f8de130");
+        .contains("https://get.helm.sh/helm-v4.3.3-linux-arm64.tar.gz", "sha256: 4df87b2e");
 
     Path local = Files.createFile(folder.resolve("helm-v3.19.0-linux-arm64.tar.gz"));
     assertThat(text("pulsar")).contains(local.toString());

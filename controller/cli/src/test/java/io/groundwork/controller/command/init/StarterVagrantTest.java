@@ -132,13 +132,13 @@ class StarterVagrantTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"zookeeper", "kubeadm"})
-  void armMachinesGetAJdkForArm(String role) throws IOException {
+  @CsvSource({"zookeeper, AARCH64_17", "kubeadm, AARCH64"})
+  void armMachinesGetAJdkForArm(String role, Temurin jdk) throws IOException {
     Files.createFile(folder.resolve("OpenJDK17U-jdk_x64_linux_hotspot_17.0.9_9.tar.gz"));
     var starter = new StarterVagrant(new ComponentRegistry().schemas(), List.of(role), folder);
 
     assertThat(starter.text(".", listings(3, "aarch64\n" + NAT + PRIVATE)))
-        .contains("OpenJDK17U-jdk_aarch64_linux_hotspot_17", Temurin.AARCH64.sha256())
+        .contains(jdk.url(), jdk.sha256())
         .doesNotContain("x64");
   }
 

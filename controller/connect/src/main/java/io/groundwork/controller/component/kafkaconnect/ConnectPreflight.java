@@ -8,8 +8,9 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
-import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.jdk.JvmOptionsCheck;
+import io.groundwork.controller.component.jdk.PluginJavaCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafkaconnect.checklist.ConnectChecklist;
@@ -24,6 +25,7 @@ import io.groundwork.controller.component.shared.check.ReleaseVersionCheck;
 import io.groundwork.controller.component.shared.check.UnitDropIns;
 import io.groundwork.controller.report.Check;
 import io.groundwork.inventory.Host;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,12 +77,19 @@ record ConnectPreflight(PlanContext planContext, Findings findings) {
       JavaVersionCheck.kafka(
           on(host, ProgramChecklist.JAVA_VERSION), planContext, host, release.version());
     }
-    HostJdk jdk = JavaVersionCheck.jdkOrNull(planContext, host);
-    if (jdk != null) {
-      PluginSet.of(planContext, worker)
-          .tooNewFor(jdk)
-          .forEach(on(host, ConnectChecklist.CONNECT_PLUGINS)::error);
-    }
+    PluginJavaCheck java =
+        new PluginJavaCheck(on(host, ConnectChecklist.CONNECT_PLUGINS), planContext, host);
+    Collection<String> properties = worker.settings().properties().values();
+    worker
+        .settings()
+        .plugins()
+        .forEach((name, plugin) ->
+            java.check(
+                name,
+                PluginSet.setting(name) + ".archive",
+                planContext.archive(plugin.archive()),
+                properties));
+    JvmOptionsCheck.check(findings, planContext, host, Worker.NAME, worker.settings().jvmOptions());
     checkExactlyOnce(worker);
   }
 

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks whether a release of Kafka or ZooKeeper supports the host's Java version.
  *
- * <p>Kafka: 8, 11 and 17 (kafka.apache.org/35 to /39, Operations, Java Version); 3.9 also 21. Java
- * 24 removed the security manager, so Kafka 3.x fails with 'getSubject is not supported'; releases
- * from 3.9.2 on are documented as tested with 25. Kafka 4: 17, 21 and 25. ZooKeeper: 8 and later,
- * except 9 and 10 (zookeeperAdmin, Required Software, 3.6 to 3.9); 3.5 was built for 8; 3.10 needs
- * 17, and supports 17, 21 and 25 (Administrator's Guide, Required Software).
+ * <p>Kafka 3: 8, 11 and 17 (kafka.apache.org/35 to /44, Operations, Java Version); 3.9 also 21.
+ * From Java 23 on, Subject.getSubject fails, which Kafka calls until 3.9.0. Kafka 4: 17 and 21, and
+ * 25 from 4.2 on; earlier releases support 25 only as best effort. ZooKeeper: 8 and later, except 9
+ * and 10 (zookeeperAdmin, Required Software, 3.6 to 3.9); 3.5 was built for 8; 3.10 needs 17, and
+ * supports 17, 21 and 25 (Administrator's Guide, Required Software).
  */
 public final class JavaVersionCheck {
   private static final Set<Integer> LONG_TERM = Set.of(8, 11, 17);
@@ -63,6 +63,11 @@ public final class JavaVersionCheck {
         .orElse(null);
   }
 
+  /** Returns the Java for a new cluster: 25 if this Kafka fully supports it, otherwise 17. */
+  public static int recommendedJava(Version kafka) {
+    return kafka.atLeast("4.2") ? 25 : 17;
+  }
+
   /** Checks a Kafka release against the host's JDK. */
   public static void kafka(HostCheck check, PlanContext planContext, Host host, Version kafka) {
     HostJdk jdk = jdkOrNull(planContext, host);
@@ -76,16 +81,16 @@ public final class JavaVersionCheck {
     int java = jdk.feature();
     String seen = "Kafka " + kafka + " on Java " + jdk.version();
     if (kafka.number(0) >= 4) {
-      kafka4(check, seen, jdk);
+      kafka4(check, seen, jdk, recommendedJava(kafka));
       return;
     }
-    boolean adapted = kafka.atLeast("3.9.2");
-    if (java < 8 || (java >= 24 && !adapted)) {
+    boolean adapted = kafka.atLeast("3.9.1");
+    if (java < 8 || (java >= 23 && !adapted)) {
       check.error(
           seen,
           java < 8
               ? "Kafka needs Java 8 or later"
-              : "brokers fail with 'getSubject is not supported'",
+              : "logins fail in Subject.getSubject before Kafka 3.9.1",
           useJava17(jdk));
     } else if (java == 17 && !kafka.atLeast("3.1")) {
       check.pass(seen + ", which is newer than this release");
@@ -109,17 +114,17 @@ public final class JavaVersionCheck {
     }
   }
 
-  private static void kafka4(HostCheck check, String seen, HostJdk jdk) {
+  private static void kafka4(HostCheck check, String seen, HostJdk jdk, int recommended) {
     int java = jdk.feature();
     if (java < 17) {
       check.error(seen, "Kafka 4 needs Java 17 or later", useJava17(jdk));
-    } else if (java == 17 || java == 21 || java == 25) {
+    } else if (java == 17 || java == 21 || java == recommended) {
       check.pass(seen);
     } else {
       check.warning(
           seen,
           "this release is not known to be tested with this Java version",
-          "Use JDK 17, 21 or 25.");
+          "Use JDK " + recommended + ".");
     }
   }
 

@@ -14,6 +14,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.jdk.PluginJavaCheck;
 import io.groundwork.controller.component.metrics.MetricsSettings.AgentJar;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.check.PortCheck.PlannedPort;
@@ -124,7 +125,12 @@ public final class MetricsComponent implements Component {
       }
       if (needsAgent(host)) {
         HostCheck check = new HostCheck(findings, host.name(), ProgramChecklist.JMX_AGENT);
-        checkVersion(planContext.archives().get(jar(host).file()), check);
+        ArchiveFile jar = planContext.archives().get(jar(host).file());
+        checkVersion(jar, check);
+        if (jar != null) {
+          new PluginJavaCheck(check, planContext, host)
+              .check(jar.name(), NAME + ".jmx_agent.file", jar, List.of());
+        }
         JavaVersionCheck.module(
             check,
             planContext,

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.jdk.JvmOptionsCheck;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
 import io.groundwork.controller.component.shared.check.HeapCheck;
 import io.groundwork.controller.component.shared.check.PathFileSystem;
@@ -65,6 +66,8 @@ final class ZooKeeperPreflight {
           new HostCheck(findings, host.name(), ZooKeeperChecklist.ZOOKEEPER_VERSION),
           facts,
           settings);
+      JvmOptionsCheck.check(
+          findings, planContext, host, ZooKeeper.NAME, ZooKeeper.settings(host).jvmOptions());
       JavaVersionCheck.zookeeper(
           new HostCheck(findings, host.name(), ProgramChecklist.JAVA_VERSION),
           planContext,

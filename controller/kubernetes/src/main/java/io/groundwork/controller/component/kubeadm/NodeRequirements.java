@@ -92,6 +92,7 @@ final class NodeRequirements {
       requirements.archive(
           new ArchiveSpec(place, version, each.archive(), each.sha512(), each.sha256(), null)
               .downloadedOn(each.download()));
+      each.release().ifPresent(release -> requirements.program(each.name().text(), release));
     }
     KubernetesClusterSettings cluster = KubeNode.settings(host).cluster();
     if (cluster != null && KubeNode.settings(host).controlPlane()) {

@@ -48,7 +48,7 @@ record PodState(
 
   private static final Predicate<String> NO_SUCH_IMAGE =
       Pattern.compile(
-              "not found|no such host|denied|[Uu]nauthorized|no basic auth|[Ii]nvalid|couldn't parse")
+              "not found|no such host|denied|[Uu]nauthorized|no basic auth|[Ii]nvalid|couldn't parse|destination policy:")
           .asPredicate();
   private static final Predicate<String> MISSING =
       Pattern.compile("not found|couldn't find|non-existent|does not exist|type check failed")

@@ -58,6 +58,21 @@ class WorkloadReadyTest {
   }
 
   @Test
+  void aPullThatContainerdsDestinationPolicyBlocksEndsTheWait() {
+    String cause = "destination policy: callscreen: blocked http://lab/x: scheme not permitted";
+    cluster.pod(
+        "kafka-0",
+        "kafka",
+        "containerStatuses: [{state: {waiting: {reason: ErrImagePull, message: '"
+            + cause
+            + "'}}}]");
+
+    assertThat(check("updatedReplicas: 2"))
+        .isInstanceOfSatisfying(
+            Verdict.Never.class, never -> assertThat(never.why()).endsWith(cause));
+  }
+
+  @Test
   void aKnownCauseInTheLogIsExplained() {
     cluster.pod(
         "kafka-0",

@@ -16,7 +16,6 @@ import io.groundwork.controller.component.jdk.HostJdk;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.shared.installed.InstalledMachine;
-import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
 import java.util.ArrayList;
@@ -149,25 +148,5 @@ public record PluginSet(
             file.digest(),
             file.size())
         : new Archive(directory, file.name(), file.algorithm(), file.digest(), file.size(), 0);
-  }
-
-  /** Returns the plug-ins whose archives say that they need a newer Java. */
-  public List<Issue> tooNewFor(HostJdk jdk) {
-    List<Issue> refusals = new ArrayList<>();
-    byName.forEach((name, file) -> {
-      int needed = Integer.parseInt(file.release().getOrDefault(ArchiveInfo.NEEDED_JAVA, "0"));
-      if (needed > jdk.feature()) {
-        refusals.add(newerJava(name, needed, jdk));
-      }
-    });
-    return refusals;
-  }
-
-  static Issue newerJava(String name, int needed, HostJdk jdk) {
-    return new Issue(
-        "plug-in " + name + " needs Java " + needed,
-        "the workers have Java " + jdk.version(),
-        "Set %s.archive to a release for Java %d, or %s to a JDK %d."
-            .formatted(PluginSet.setting(name), jdk.feature(), jdk.setting(), needed));
   }
 }

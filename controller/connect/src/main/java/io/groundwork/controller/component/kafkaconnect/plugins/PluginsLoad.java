@@ -11,6 +11,7 @@ import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Verdict;
 import io.groundwork.controller.component.jdk.HostJdk;
+import io.groundwork.controller.component.jdk.PluginJavaCheck;
 import io.groundwork.controller.component.kafkaconnect.checklist.ConnectChecklist;
 import io.groundwork.controller.component.kafkaconnect.cluster.ConnectorsInKafka;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -158,7 +159,7 @@ record PluginsLoad(
     String setting = PluginSet.setting(name) + ".archive";
     OptionalInt java = listing.neededJava(directory);
     if (java.isPresent()) {
-      return Optional.of(PluginSet.newerJava(name, java.getAsInt(), jdk));
+      return Optional.of(PluginJavaCheck.refusal(name, setting, java.getAsInt(), jdk));
     }
     if (!listing.usableIn(directory).isEmpty()) {
       return Optional.empty();

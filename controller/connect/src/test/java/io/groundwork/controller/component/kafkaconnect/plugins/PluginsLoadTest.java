@@ -175,8 +175,7 @@ class PluginsLoadTest {
             + " Java Runtime (class file version 65.0), this version of the Java Runtime only recognizes class file versions up to 61.0\n"
             + row(SHOP, false, true);
 
-    assertThat(scan(listing).why())
-        .startsWith("plug-in shop needs Java 21: the workers have Java 17");
+    assertThat(scan(listing).why()).startsWith("plug-in shop needs Java 21: the host has Java 17");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.jdk.JvmOptionsCheck;
 import io.groundwork.controller.component.kafka.checklist.KafkaChecklist;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.BrokerData;
@@ -22,6 +23,7 @@ import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.DataOverlaps;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
+import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
 import io.groundwork.controller.component.shared.check.DataVolumes;
 import io.groundwork.controller.component.shared.check.HeapCheck;
@@ -129,6 +131,8 @@ public final class KafkaPreflight {
         planContext,
         host,
         settings.version());
+    Plugins.checkJava(planContext, host, findings);
+    JvmOptionsCheck.check(findings, planContext, host, Broker.NAME, settings.jvmOptions());
     HeapCheck.check(
         new HostCheck(findings, host.name(), MachineChecklist.HEAP),
         facts,

@@ -10,6 +10,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.baseline.DataDisks;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
+import io.groundwork.controller.component.jdk.JvmOptionsCheck;
 import io.groundwork.controller.component.kafka.checklist.KafkaChecklist;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controller;
@@ -19,6 +20,7 @@ import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.MetaProperties;
 import io.groundwork.controller.component.kafka.cluster.PlainPorts;
 import io.groundwork.controller.component.kafka.process.DataOverlaps;
+import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.shared.check.DataDirectoryCheck;
 import io.groundwork.controller.component.shared.check.HeapCheck;
@@ -193,6 +195,9 @@ public final class ControllerPreflight {
           planContext,
           host,
           kafka.version());
+      Plugins.checkJava(planContext, host, findings);
     }
+    JvmOptionsCheck.check(
+        findings, planContext, host, Controllers.NAME, Controllers.settings(host).jvmOptions());
   }
 }

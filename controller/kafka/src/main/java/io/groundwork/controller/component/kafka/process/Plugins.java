@@ -6,13 +6,17 @@ import io.groundwork.agent.resource.Directory;
 import io.groundwork.agent.resource.Link;
 import io.groundwork.agent.resource.ProgramFile;
 import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.checklist.ProgramChecklist;
 import io.groundwork.controller.component.ArchiveSpec;
+import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.HexDigest;
+import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.HostRequirements;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
+import io.groundwork.controller.component.jdk.PluginJavaCheck;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
@@ -92,6 +96,21 @@ public record Plugins(List<ProgramFile> jars) {
               .downloadedOn(plugin.download(), settings.download()));
     }
     return requirements;
+  }
+
+  /** Refuses the jars that need a newer Java than the host of a broker or controller has. */
+  public static void checkJava(PlanContext planContext, Host host, Findings findings) {
+    KafkaSettings settings = Controllers.kafka(planContext.inventory(), host);
+    List<String> properties = new ArrayList<>(settings.properties().values());
+    if (host.has(Controllers.NAME)) {
+      properties.addAll(Controllers.settings(host).properties().values());
+    }
+    HostCheck check = new HostCheck(findings, host.name(), ProgramChecklist.JAVA_VERSION);
+    for (PluginSettings plugin : settings.plugins()) {
+      ArchiveFile file = planContext.archive(plugin.file());
+      new PluginJavaCheck(check, planContext, host)
+          .check(file.name(), "its file in kafka.plugins", file, properties);
+    }
   }
 
   /** Returns the problem with the first plug-in that cannot be used, or null. */

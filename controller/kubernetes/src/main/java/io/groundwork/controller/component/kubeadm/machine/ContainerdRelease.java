@@ -9,19 +9,19 @@ import java.util.Map;
  */
 public final class ContainerdRelease {
   private static final String CONTAINERD =
-      "{name: containerd, archive: \"https://github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-%s.tar.gz\", sha256: %s}";
+      "{name: containerd, archive: \"https://github.com/containerd/containerd/releases/download/v2.3.9/containerd-static-2.3.9-linux-%s.tar.gz\", sha256: %s}";
   private static final String RUNC =
-      "{name: runc, version: 1.4.3, archive: \"https://github.com/opencontainers/runc/releases/download/v1.4.3/runc.%s\", sha256: %s}";
+      "{name: runc, version: 1.5.4, archive: \"https://github.com/opencontainers/runc/releases/download/v1.5.4/runc.%s\", sha256: %s}";
   private static final Map<String, List<String>> DIGESTS =
       Map.of(
           "amd64",
           List.of(
-              "1d0eccd52471ab75e8d4645b538f73dc635f905cd2be776366eb1036a0089595",
-              "f6ae8efc0fa40079e1475e97cbe9d1bd3f106a28d6af78a11d9f1bd565515e60"),
+              "f4bf30757586f83e8b8e5adb2cf1a2d4b0056108b3fa88308a324a52da1469b6",
+              "cb3340bc6f990d86cb1bd0167f2e74fdf0c035238adac367960f623838f95a1c"),
           "arm64",
           List.of(
-              "ad21f456a69bca9c183a8bde892a7576d5d09ae88b3e376a47bde4a886037ab3",
-              "633301e2e32f8a5ad54031aab4901eb00308bec677dd15faa2751e8f9dab5ca4"));
+              "57181c08cd11a694560635e597b112fdaa655af58c1238d9f47b9487a84269fb",
+              "bfe0d025eef4c1da81e025e8cca5cc542063ae166d0c870fa63ebee640ca8124"));
 
   private ContainerdRelease() {}
 

@@ -97,7 +97,7 @@ public record ContainerdVersion(NodeRuntime runtime, NodeQueries nodeQueries, Fi
           "Name a containerd 1.7 in kubeadm.archives or kubeadm.runtime_packages, until the node has 1.23.");
     } else if (isNew && minor >= 26 && !version.atLeast("1.6")) {
       check.error(pair, "they have no version of the CRI in common", advice());
-    } else if (isNew && minor >= 38 && !version.atLeast("2.0")) {
+    } else if (isNew && minor >= 39 && !version.atLeast("2.0")) {
       String why = "its kubelet is announced not to start with containerd 1";
       AcceptedLimitations.reportLimitation(
           findings, node.host(), KubeadmChecklist.CONTAINERD_VERSION, pair, why, advice());

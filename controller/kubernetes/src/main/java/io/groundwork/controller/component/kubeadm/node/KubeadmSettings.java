@@ -249,6 +249,13 @@ public record KubeadmSettings(
       }
     }
 
+    /** Returns the version, also if only a folder has it, as in the URL of runc. */
+    public Optional<Version> release() {
+      String inFolder = archive.replaceFirst(".*/v([0-9.]+)/[^/]*$|.*", "$1");
+      return Optional.ofNullable(
+          Version.tryParse(effectiveVersion().isEmpty() ? inFolder : effectiveVersion()));
+    }
+
     /** Returns the version from the inventory or the file's name; empty if neither has one. */
     public String effectiveVersion() {
       if (version != null) {

@@ -216,11 +216,11 @@ class RuntimeUpgradeTest {
 
   @Test
   void theLinesThatARefusedUpgradeNamesLiftTheRefusal() {
-    install("1.37.4", "1.38.1");
+    install("1.38.1", "1.39.1");
     cluster.remove("/hosts/w1/kubeadm");
     assertThat(errors())
         .containsExactly(
-            "E w1 containerd-version: Kubernetes 1.38 would run with containerd 1.7.24");
+            "E w1 containerd-version: Kubernetes 1.39 would run with containerd 1.7.24");
     String advice =
         findings().stream()
             .filter(f -> f.id().equals("containerd-version"))
@@ -231,15 +231,18 @@ class RuntimeUpgradeTest {
     node.answers.put(NodeQuery.Output.class, new Answer.Text("version 1.1.5"));
     cluster.set("/components/kubeadm/archives", advice.replaceFirst(".*?(\\{name.*}).*", "[$1]"));
 
-    assertThat(cluster.validate("kubeadm").messages()).isEmpty();
+    assertThat(cluster.validate("kubeadm").messages())
+        .allMatch(each -> each.startsWith("warning:"));
     assertThat(errors()).isEmpty();
-    assertThat(stages()).first().asString().startsWith("change to containerd 2.3.4, runc 1.4.3");
+    assertThat(stages()).first().asString().startsWith("change to containerd 2.3.9, runc 1.5.4");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "1.37.4, 1.38.1, 1.7.24, true, 0",
-    "1.38.1, 1.38.1, 1.7.24, false, 0",
+    "1.37.4, 1.38.1, 1.7.24, false, 0",
+    "1.38.1, 1.39.1, 1.7.24, false, 1",
+    "1.38.1, 1.39.1, 1.7.24, true, 0",
+    "1.39.1, 1.39.1, 1.7.24, false, 0",
     "1.35.1, 1.36.1, 1.7.24, false, 0",
     "1.25.4, 1.26.1, 1.5.9, true, 1",
     "1.22.4, 1.23.1, 2.1.9, true, 1"
