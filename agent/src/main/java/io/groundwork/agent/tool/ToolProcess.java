@@ -141,7 +141,9 @@ final class ToolProcess {
         "KAFKA_HEAP_OPTS",
         "-Xmx256m",
         "KAFKA_JVM_PERFORMANCE_OPTS",
-        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError",
+        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError"
+            // Java 25 warns when a codec loads its library. Java 8 and 11 lack the option.
+            + " -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED",
         // Without a value, the scripts open JMX for the other users of the machine.
         "KAFKA_JMX_OPTS",
         "-XX:+DisableAttachMechanism",

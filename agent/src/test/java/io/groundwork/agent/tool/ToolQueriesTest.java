@@ -82,6 +82,18 @@ class ToolQueriesTest {
   }
 
   @Test
+  void javaDoesNotWarnWhenAToolLoadsANativeLibrary() throws IOException {
+    Path source =
+        Files.writeString(
+            cache.resolve("Codec.java"), "void main() { System.loadLibrary(\"zip\"); }");
+    String java = System.getProperty("java.home") + "/bin/java";
+    start(java + " $KAFKA_JVM_PERFORMANCE_OPTS " + source, OPEN);
+
+    assertThat(exit()).as(err.toString()).isZero();
+    assertThat(err).isEmpty();
+  }
+
+  @Test
   void neitherAChildNorATemporaryFileOutlastsTheTool() {
     start("touch ${KAFKA_OPTS#*=}/a && { sleep 600 & }", OPEN);
 
