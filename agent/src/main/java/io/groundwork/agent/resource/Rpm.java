@@ -120,7 +120,11 @@ final class Rpm implements PackageTool {
   public void download(Node node, List<Wanted> packages, String directory) throws IOException {
     check(run(node, REFRESH, List.of("clean", "expire-cache")), tool + " clean expire-cache");
     List<String> argv = arguments(node, "install", packages);
-    argv.addAll(List.of("--downloadonly", "--downloaddir=" + directory));
+    // The install of dnf5 has no flag for the directory, and yum has no setting.
+    argv.addAll(
+        List.of(
+            "--downloadonly",
+            (tool.equals("dnf") ? "--setopt=destdir=" : "--downloaddir=") + directory));
     check(run(node, CHANGE, argv), "the download of the packages");
   }
 

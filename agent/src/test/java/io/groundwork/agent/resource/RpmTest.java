@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RpmTest {
   private static final List<Wanted> WANTED = List.of(Wanted.any("nfs-utils"));
@@ -54,6 +56,22 @@ class RpmTest {
     assertThat(dead.hasFailedRepository()).isTrue();
     assertThat(dead.obstacle()).contains("mirrors.invalid");
     assertThat(trial("Importing GPG key 0x9A296436:\n", missing).hasFailedRepository()).isFalse();
+  }
+
+  /** dnf5 has dropped --downloaddir, and its install has no --destdir. */
+  @ParameterizedTest
+  @CsvSource({"dnf, --setopt=destdir=/scratch", "yum, --downloaddir=/scratch"})
+  void aDownloadNamesItsDirectoryAsEveryVersionOfTheToolTakesIt(String tool, String option)
+      throws IOException {
+    List<List<String>> commands = new ArrayList<>();
+    LiveNode node =
+        node((limit, argv) -> {
+          commands.add(argv);
+          return new CommandResult(0, "");
+        });
+    new Rpm(tool).download(node, WANTED, "/scratch");
+    assertThat(commands.get(commands.size() - 1))
+        .endsWith("install", "nfs-utils", "--downloadonly", option);
   }
 
   @Test
