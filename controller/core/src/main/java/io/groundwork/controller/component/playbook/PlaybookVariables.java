@@ -21,10 +21,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values for {@code {{ NAME }}} on one host: host, address, cluster, the settings of its
  * components (kafka.port), the user's own variables, and the names of all hosts with a role
- * (hosts.kafka, or hosts.kafka:9092 with a port after each name).
+ * (hosts.kafka, or hosts.kafka:9092 with a port after each name). A text in quotes stands for
+ * itself, and an expression of a Go template stays as it is.
  */
 record PlaybookVariables(Inventory inventory, Map<String, String> values) {
-  private static final Pattern REFERENCE = Pattern.compile("\\{\\{\\s*([^{}]*?)\\s*}}");
+  private static final Pattern REFERENCE =
+      Pattern.compile("\\{\\{\\s*('[^']*+'|\"[^\"]*+\"|[^{}]*?)\\s*}}");
+  private static final Pattern QUOTED = Pattern.compile("'[^']*+'|\"[^\"]*+\"");
+
+  /** A word that begins with a dot or a dollar sign, as in .State.Running or $labels.instance. */
+  private static final Pattern OF_GO = Pattern.compile("(^|[\\s(])[.$]");
+
   private static final Pattern HOSTS = Pattern.compile("hosts\\.([\\w-]+)(:\\d+)?");
 
   static PlaybookVariables of(Inventory inventory, Host host) {
@@ -74,9 +81,14 @@ record PlaybookVariables(Inventory inventory, Map<String, String> values) {
   String fill(String text, ObjIntConsumer<String> unknown) {
     Matcher references = REFERENCE.matcher(text);
     return references.replaceAll(reference -> {
-      String value = value(reference.group(1));
-      if (value == null) {
-        unknown.accept(reference.group(1), reference.start());
+      String name = reference.group(1);
+      String value = value(name);
+      if (value == null && QUOTED.matcher(name).matches()) {
+        value = name.substring(1, name.length() - 1);
+      } else if (value == null && OF_GO.matcher(name).find()) {
+        value = reference.group();
+      } else if (value == null) {
+        unknown.accept(name, reference.start());
       }
       return Matcher.quoteReplacement(String.valueOf(value));
     });
@@ -101,8 +113,12 @@ record PlaybookVariables(Inventory inventory, Map<String, String> values) {
   /** Returns what was probably meant, or where variables come from. */
   String hint(String name) {
     String meant = DidYouMean.suggest(name, values.keySet());
+    String literal = "for the braces themselves, write {{ '{{' }} " + name + " }}";
     return meant == null
-        ? "set it in the inventory: components: {playbook: {variables: {" + name + ": …}}}"
-        : "did you mean {{ " + meant + " }}?";
+        ? "set it in the inventory: components: {playbook: {variables: {"
+            + name
+            + ": …}}}; "
+            + literal
+        : "did you mean {{ " + meant + " }}? Or, " + literal;
   }
 }

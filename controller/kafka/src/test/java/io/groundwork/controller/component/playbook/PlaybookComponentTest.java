@@ -22,6 +22,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks what becomes of the user's playbooks, and how their mistakes are reported. */
 class PlaybookComponentTest {
@@ -215,6 +217,25 @@ class PlaybookComponentTest {
             "own.yaml:8:9: no digest of tool-1.tgz",
             "own.yaml:9:9: once.service has Type=oneshot, so it ends at once and cannot keep running",
             "own.yaml:10:5: hosts: no host has the name, role or group 'node9'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          docker inspect -f {{.State.Running}} {{host}} | docker inspect -f {{.State.Running}} node1
+          {{ $labels.instance }} {{ humanize $value }}  | {{ $labels.instance }} {{ humanize $value }}
+          {{- range .Alerts }}{{ '{{' }} end }}         | {{- range .Alerts }}{{ end }}
+          {{ "{{ host }}" }} is {{ host }}              | {{ host }} is node1
+          {"a": {"b": {{ '{{' }}x}}}}                   | {"a": {"b": {{x}}}}
+          """)
+  void aTextCanHaveTheBracesOfAnotherProgram(String written, String sent) throws IOException {
+    Files.writeString(folder.resolve("tool.conf"), written);
+    resources("      - file: {path: /etc/a, template: tool.conf}\n");
+    assertThat(problems()).isEmpty();
+    assertThat(content("/etc/a")).isEqualTo(sent);
   }
 
   @Test
