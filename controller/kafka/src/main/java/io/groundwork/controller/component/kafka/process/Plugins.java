@@ -122,7 +122,9 @@ public record Plugins(List<ProgramFile> jars) {
       if (digest != null) {
         return new Violation(file + ": " + digest.message(), digest.hint());
       } else if (PACKED.matcher(file).find()) {
-        return new Violation(file + " is not a jar", "unpack it, and list each of its jars");
+        return new Violation(
+            file + " is not a jar",
+            "unpack it, and list each of its jars; for tiered storage, see docs/guides/tiered-storage.md");
       } else if (!files.add(file)) {
         return new Violation("plugins has " + file + " twice", "list each jar once");
       }
@@ -177,6 +179,7 @@ public record Plugins(List<ProgramFile> jars) {
       PropertyClasses.gateBeforeRestarts(planContext, component, host)
           .filter(ClassesFound::isCertain)
           .ifPresent(gates::add);
+      gates.addAll(RemoteClassFound.of(planContext, component, host));
     }
     List<Phase> all = new ArrayList<>(phases);
     if (!resources.isEmpty() || !gates.isEmpty()) {

@@ -111,7 +111,7 @@ public final class PropertyClasses {
       return items(properties.getOrDefault(PROVIDERS, "")).stream()
           .anyMatch(provider -> name.equals(PROVIDERS + "." + provider + ".class"));
     } else if (name.startsWith(REMOTE) && name.endsWith(".class.name")) {
-      // Tiered storage can have a class path of its own.
+      // With a class path of its own, RemoteClassFound looks for it.
       return Boolean.parseBoolean(properties.get(REMOTE + "storage.system.enable"))
           && !properties.containsKey(name.replace(".class.name", ".class.path"));
     } else if (name.endsWith(".assignors")) {
