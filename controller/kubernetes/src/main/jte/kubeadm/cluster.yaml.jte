@@ -41,6 +41,9 @@ dns:
 networking:
   podSubnet: ${YamlText.quotedIfNeeded(config.settings().podNetwork().text())}
   serviceSubnet: ${YamlText.quotedIfNeeded(config.settings().serviceNetwork().text())}
+@if(config.settings().hasOwnDomain())
+${"  "}dnsDomain: ${YamlText.quoted(config.settings().dnsDomain())}
+@endif
 @for(ControlPlaneServer server : ControlPlaneServer.all(config.settings()))
 @if(server.hasSettings())
 ${config.section(server)}

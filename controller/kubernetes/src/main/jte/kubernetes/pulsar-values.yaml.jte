@@ -5,6 +5,9 @@
 defaultPulsarImageRepository: ${YamlText.quoted(pulsar.imageRepository())}
 defaultPulsarImageTag: ${YamlText.quoted(pulsar.imageTag())}
 @endif
+@if(pulsar.domain() != null)
+clusterDomain: ${YamlText.quoted(pulsar.domain())}
+@endif
 components:
   pulsar_manager: ${pulsar.settings().manager()}
 # Groundwork creates the keys and tokens as Secrets, with the names that the chart expects.

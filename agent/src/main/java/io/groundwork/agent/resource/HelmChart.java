@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The release of a user's chart. Its state is in the labels of helm's last revision, so every
@@ -160,8 +161,13 @@ public record HelmChart(
     String input = process.directory() + "/input";
     try {
       List<String> release = writeValues(node, process, input);
-      if (isUpgrade && !skipsCrds) {
-        upgradeCrds(node, release, input + "/rendered", isHelm3);
+      // Before 4.3.1, helm 4 installs the CRDs, but does not wait until the cluster serves them.
+      if ((isUpgrade || !isHelm3) && !skipsCrds) {
+        CommandResult failure = applyCrds(node, release, input + "/rendered", isHelm3);
+        // Before a first installation, a chart may fail to render for lack of its own CRDs.
+        if (failure != null && isUpgrade) {
+          throw new IOException(Helm.error(failure.output()));
+        }
       }
       List<String> command = new ArrayList<>(List.of("helm", isUpgrade ? "upgrade" : "install"));
       command.addAll(release);
@@ -244,11 +250,15 @@ public record HelmChart(
     return arguments;
   }
 
-  /** helm only installs the folders crds. Rendering leaves out those of disabled subcharts. */
-  private void upgradeCrds(Node node, List<String> release, String output, boolean isHelm3)
-      throws IOException {
+  /**
+   * helm never upgrades the folders crds. Rendering leaves out those of disabled subcharts.
+   *
+   * @return the result of helm if it cannot render the chart
+   */
+  private @Nullable CommandResult applyCrds(
+      Node node, List<String> release, String output, boolean isHelm3) throws IOException {
     if (helm(node, List.of("helm", "show", "crds", chart.path())).isBlank()) {
-      return;
+      return null;
     }
     List<String> render = new ArrayList<>(List.of("helm", "template", "--dry-run=server"));
     render.addAll(release);
@@ -259,19 +269,17 @@ public record HelmChart(
     CommandResult rendered = node.run(LIMIT, Helm.authorized(render));
     // helm writes the files before it fails for objects of a kind that is new.
     if (!node.isDirectory(output)) {
-      if (rendered.ok()) {
-        return;
-      }
-      throw new IOException(Helm.error(rendered.output()));
+      return rendered.ok() ? null : rendered;
     }
     for (NodeView.TreeFile file : node.files(output)) {
       if (file.name().matches("[^/]+/(charts/[^/]+/)*crds/.*")) {
-        applyCrds(node, output + "/" + file.name());
+        applyFile(node, output + "/" + file.name());
       }
     }
+    return null;
   }
 
-  private static void applyCrds(Node node, String file) throws IOException {
+  private static void applyFile(Node node, String file) throws IOException {
     String[] apply = {
       "apply",
       Kubectl.SERVER_SIDE,

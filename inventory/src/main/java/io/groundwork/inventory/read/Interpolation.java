@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,20 +58,33 @@ final class Interpolation {
    * which is reported.
    */
   YamlMap fill(YamlMap map) {
-    return map.withValues((key, value) -> fill(value));
+    return fill(map, ForeignVariables::check);
   }
 
   YamlNode fill(YamlNode node) {
+    return fill(node, ForeignVariables::check);
+  }
+
+  /**
+   * The values of a chart may have templates and variables, which the chart or its pods fill in.
+   */
+  private YamlMap fill(YamlMap map, BiConsumer<YamlScalar, ProblemList> check) {
+    return map.withValues(
+        (key, value) -> fill(value, key.equals("values") ? (text, found) -> {} : check));
+  }
+
+  private YamlNode fill(YamlNode node, BiConsumer<YamlScalar, ProblemList> check) {
     if (node instanceof YamlMap map) {
-      return fill(map);
+      return fill(map, check);
     }
     if (node instanceof YamlList list) {
-      return new YamlList(list.location(), list.items().stream().map(this::fill).toList());
+      return new YamlList(
+          list.location(), list.items().stream().map(item -> fill(item, check)).toList());
     }
     if (!(node instanceof YamlScalar raw)) {
       return node;
     }
-    ForeignVariables.check(raw, problems);
+    check.accept(raw, problems);
     if (!raw.text().contains("${")) {
       return raw;
     }

@@ -5,6 +5,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.Runtime;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.NetworkSource;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.component.kubeadm.node.PodSubnet;
@@ -73,7 +74,17 @@ final class ClusterValidation {
             (name, file) -> settings.checkShared(manifest(name, file), CLUSTER, "manifests", name));
     cluster
         .manifests()
-        .forEach((name, entry) -> new ChartValidation(inventory, name, entry).check(settings));
+        .forEach((name, entry) ->
+            new ChartValidation(inventory, name, entry, List.of(CLUSTER, "manifests", name))
+                .check(settings));
+    NetworkSource network = cluster.network();
+    if (network != null) {
+      settings.checkShared(validation.network(network), CLUSTER, "network");
+      new ChartValidation(
+              inventory, network.release(), network.entry(), List.of(CLUSTER, "network"))
+          .check(settings);
+    }
+    settings.checkShared(validation.dnsDomain(), CLUSTER, "dns_domain");
     new ProgramValidation(inventory, settings).check(cluster);
     settings.check(validation::pods, "pods");
     settings.check(ClusterValidation::labels, "labels");
@@ -213,8 +224,33 @@ final class ClusterValidation {
         return new Violation(UrlLogin.hide(file.file()) + ": " + digests.message(), digests.hint());
       }
     }
-    SourceFile network = cluster.network();
-    return network == null ? null : SettingRules.digests(network.sha512(), network.sha256());
+    return null;
+  }
+
+  private @Nullable Violation network(NetworkSource network) {
+    if (network.file() != null
+        && network.chart() == null
+        && !(network.accept().isEmpty() && network.release().equals(NetworkSource.RELEASE))) {
+      return new Violation(
+          "release and accept are only for a chart", "remove them, or set chart instead of file");
+    }
+    return network.chart() != null && cluster.manifests().containsKey(network.release())
+        ? new Violation(
+            network.release()
+                + " is the name of the pod network's release, and of an entry of manifests",
+            "remove that entry if it is the same chart; otherwise set another release")
+        : manifest("network", network.entry());
+  }
+
+  /** The name of a service adds up to 132 characters, and DNS allows 253. */
+  private @Nullable Violation dnsDomain() {
+    String label = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+    String domain = cluster.dnsDomain();
+    return domain.length() <= 121 && domain.matches(label + "(\\." + label + ")*")
+        ? null
+        : new Violation(
+            "'" + domain + "' is not a valid DNS domain",
+            "expected lower-case letters, digits, hyphens and dots between them, at most 121, as in k8s.example");
   }
 
   private static @Nullable Violation manifest(String name, UserManifest file) {
@@ -222,8 +258,8 @@ final class ClusterValidation {
       return new Violation(
           name + " needs either file or chart", "set file for YAML, or chart for a Helm chart");
     }
-    if (!file.accept().stream()
-        .allMatch(each -> !file.isChart() && each.matches("[^/]+/[^/]+=\\d+"))) {
+    if (!file.isChart()
+        && !file.accept().stream().allMatch(each -> each.matches("[^/]+/[^/]+=\\d+"))) {
       return new Violation(
           "accept takes only StatefulSets of a file", "write each as NAMESPACE/NAME=REPLICAS");
     }

@@ -140,7 +140,7 @@ public final class KubeadmComponent
             .flatMap(registry -> registry.authorityFile(inventory).stream());
     Stream<Path> values =
         KubernetesCluster.of(inventory).stream()
-            .flatMap(cluster -> cluster.settings().manifests().values().stream())
+            .flatMap(cluster -> cluster.settings().charts().values().stream())
             .flatMap(entry -> entry.valueParts().stream())
             .filter(part -> !(part instanceof Map))
             .map(file -> ControlPlaneServer.localPath(inventory, file.toString()));

@@ -76,7 +76,9 @@ final class KubeadmPhases {
     if (!isComplete) {
       phases.addAll(RuntimeAccess.onMembers(planContext));
     }
-    phases.addAll(ClusterPhases.of(planContext, isComplete));
+    phases.addAll(
+        ClusterPhases.of(
+            planContext, isComplete, UserManifests.networkChart(planContext, isComplete)));
     phases.addAll(UserManifests.upload(planContext));
     if (!isComplete) {
       phases.addAll(UserManifests.after(KubeNode.NAME, planContext));
@@ -128,7 +130,7 @@ final class KubeadmPhases {
   private List<Resource> packages(KubeNode node) {
     return stays(node)
         ? new NodeRuntime(planContext, node).holds()
-        : Bundle.withKeys(planContext.inventory(), new PackagePlan(node).all());
+        : Bundle.withKeys(planContext.inventory(), new PackagePlan(node).all(isReverted));
   }
 
   private List<Gate> gates() {

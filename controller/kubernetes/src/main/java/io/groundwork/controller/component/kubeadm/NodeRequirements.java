@@ -39,6 +39,7 @@ import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.PackageSource;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.NetworkSource;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.component.kubeadm.node.KubernetesMinorVersion;
@@ -116,10 +117,12 @@ final class NodeRequirements {
           List.of(ClusterUpgrade.SNAPSHOTS.path(), RoutedNetwork.INSTALLED_SCRIPT));
       var images = cluster.images(inventory, "");
       images.forEach(each -> requirements.archive(file("images", each, OTHER_FILE)));
-      cluster.manifests().forEach((name, entry) -> requirements.archive(file(name, entry)));
-      SourceFile network = cluster.network();
+      cluster
+          .manifests()
+          .forEach((name, entry) -> requirements.archive(file("manifests." + name, entry)));
+      NetworkSource network = cluster.network();
       if (network != null) {
-        requirements.archive(file("network", network, MANIFEST));
+        requirements.archive(file("network", network.entry()));
       }
     }
     return requirements;
@@ -136,20 +139,22 @@ final class NodeRequirements {
     }
     cluster
         .manifests()
-        .forEach((name, entry) ->
-            images.add(
-                entry.isChart()
-                    ? new ImageSource.GivenChart(name, entry, file(name, entry))
-                    : new ImageSource.GivenManifest(file(name, entry))));
-    SourceFile network = cluster.network();
+        .forEach((name, entry) -> images.add(images("manifests." + name, name, entry)));
+    NetworkSource network = cluster.network();
     if (network != null) {
-      images.add(new ImageSource.GivenManifest(file("network", network, MANIFEST)));
+      images.add(images("network", network.release(), network.entry()));
     }
     return images;
   }
 
-  private static ArchiveSpec file(String name, UserManifest entry) {
-    return file("manifests." + name, entry.source(), entry.isChart() ? USER_FILE : MANIFEST);
+  private static ImageSource images(String setting, String release, UserManifest entry) {
+    return entry.isChart()
+        ? new ImageSource.GivenChart(release, entry, file(setting, entry))
+        : new ImageSource.GivenManifest(file(setting, entry));
+  }
+
+  private static ArchiveSpec file(String setting, UserManifest entry) {
+    return file(setting, entry.source(), entry.isChart() ? USER_FILE : MANIFEST);
   }
 
   private static ArchiveSpec file(String setting, SourceFile file, ArchiveInfo.Content content) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kubernetes;
 
 import io.groundwork.agent.resource.HelmChart;
+import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.kubernetes.ChartRevision;
 import io.groundwork.agent.resource.kubernetes.Helm;
 import io.groundwork.agent.resource.kubernetes.Kubectl;
@@ -28,15 +29,14 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reviews the charts of {@code cluster.manifests} against the hosts and the cluster's releases. */
+/** Reviews the charts of the inventory against the hosts and the cluster's releases. */
 public record ChartChecks(PlanContext planContext) {
   /** Requires helm, and warns of the charts that the inventory no longer has. */
   public void preflight(Findings findings) {
     List<String> listed =
         KubernetesCluster.of(planContext).stream()
-            .flatMap(cluster -> cluster.settings().manifests().entrySet().stream())
-            .filter(entry -> entry.getValue().isChart())
-            .map(entry -> new UserChart(planContext, entry.getKey()).directory())
+            .flatMap(cluster -> cluster.settings().charts().keySet().stream())
+            .map(name -> new UserChart(planContext, name).directory())
             .toList();
     if (!listed.isEmpty() && !planContext.isRepair()) {
       WorkloadPhases.controlPlane(planContext)
@@ -47,7 +47,7 @@ public record ChartChecks(PlanContext planContext) {
               new HostCheck(findings, node.name(), WorkloadChecklist.HELM_AVAILABLE)
                   .error(
                       "helm is not installed",
-                      "it installs the charts of manifests",
+                      "it installs the inventory's charts",
                       "Add {name: helm, archive: FILE or URL, sha256: DIGEST} to kubeadm.archives; see docs/guides/kubernetes-charts.md."));
     }
     Map<String, List<String>> removed = new TreeMap<>();
@@ -96,11 +96,7 @@ public record ChartChecks(PlanContext planContext) {
 
   private void check(HelmChart release, NodeQueries queries, Findings findings) {
     String host = WorkloadPhases.controlPlane(planContext).orElseThrow().name();
-    // Without an answer, the drift says so; the cluster may not exist yet.
-    List<ChartRevision> all =
-        queries
-            .ask(host, ChartRevision.query(release.name()))
-            .mapOrElse(table -> ChartRevision.parse(table.text()), List.of());
+    List<ChartRevision> all = revisions(release.name(), host, queries);
     ChartRevision last = all.stream().filter(release::has).findFirst().orElse(null);
     if (last == null) {
       all.stream()
@@ -113,7 +109,12 @@ public record ChartChecks(PlanContext planContext) {
     }
     String comparison;
     try {
-      comparison = compare(release, stored(last, host, queries));
+      JsonNode stored = stored(last, host, queries);
+      UserChart chart = new UserChart(planContext, release.name());
+      ChartValues values = chart.values();
+      comparison = compare(values, stored);
+      new ValueTypes(planContext.inventory(), release.id(), values, chart.entry().accept())
+          .check(stored.path("config"), findings);
     } catch (IOException | IllegalArgumentException e) {
       comparison = "its values cannot be compared: " + e.getMessage();
     }
@@ -143,9 +144,35 @@ public record ChartChecks(PlanContext planContext) {
     }
   }
 
-  private String compare(HelmChart release, JsonNode stored) {
-    List<String> paths =
-        new UserChart(planContext, release.name()).values().differences(stored.path("config"));
+  /** Refuses changes of types in the release of a chart whose values Groundwork merges. */
+  public void checkTypes(
+      HelmRelease release, ChartValues values, NodeQueries queries, Findings findings) {
+    String host = WorkloadPhases.controlPlane(planContext).orElseThrow().name();
+    ChartRevision last =
+        revisions(release.name(), host, queries).stream()
+            .filter(each -> each.namespace().equals(release.namespace()))
+            .findFirst()
+            .orElse(null);
+    if (last == null || last.isUninstalled()) {
+      return;
+    }
+    try {
+      new ValueTypes(planContext.inventory(), release.id(), values, null)
+          .check(stored(last, host, queries).path("config"), findings);
+    } catch (IOException | IllegalArgumentException e) {
+      findings.addNote(release.id() + ": its values cannot be compared: " + e.getMessage());
+    }
+  }
+
+  /** Without an answer, the drift says so; the cluster may not exist yet. */
+  private static List<ChartRevision> revisions(String name, String host, NodeQueries queries) {
+    return queries
+        .ask(host, ChartRevision.query(name))
+        .mapOrElse(table -> ChartRevision.parse(table.text()), List.of());
+  }
+
+  private static String compare(ChartValues values, JsonNode stored) {
+    List<String> paths = values.differences(stored.path("config"));
     return "it has the chart %s-%s; %s"
         .formatted(
             stored.at("/chart/metadata/name").asString(""),

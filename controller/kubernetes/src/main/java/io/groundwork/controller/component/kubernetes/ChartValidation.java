@@ -11,10 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Validates what an entry of {@code manifests} says about a chart. */
-public record ChartValidation(Inventory inventory, String name, UserManifest entry) {
+/**
+ * Validates what the pod network or an entry of {@code manifests} says about a chart.
+ *
+ * @param name of the release
+ * @param path of the entry below {@code kubeadm}
+ */
+public record ChartValidation(
+    Inventory inventory, String name, UserManifest entry, List<String> path) {
   private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,%d}[a-z0-9])?";
   private static final String PULL = "download the chart with 'helm pull', and name its .tgz file";
 
@@ -26,21 +33,18 @@ public record ChartValidation(Inventory inventory, String name, UserManifest ent
             new Violation(
                 "namespace, values and skip_crds are only for a chart",
                 "remove them, or set chart instead of file"),
-            "cluster",
-            "manifests",
-            name);
+            at());
       }
       return;
     }
-    problems.checkShared(label(name, "release", 53), "cluster", "manifests", name);
-    problems.checkShared(chart(chart), "cluster", "manifests", name, "chart");
-    problems.checkShared(
-        label(entry.releaseNamespace(), "namespace", 63),
-        "cluster",
-        "manifests",
-        name,
-        "namespace");
-    problems.checkShared(values(), "cluster", "manifests", name, "values");
+    problems.checkShared(label(name, "release", 53), at());
+    problems.checkShared(chart(chart), at("chart"));
+    problems.checkShared(label(entry.releaseNamespace(), "namespace", 63), at("namespace"));
+    problems.checkShared(values(), at("values"));
+  }
+
+  private String[] at(String... keys) {
+    return Stream.concat(path.stream(), Stream.of(keys)).toArray(String[]::new);
   }
 
   private static @Nullable Violation label(String text, String what, int longest) {

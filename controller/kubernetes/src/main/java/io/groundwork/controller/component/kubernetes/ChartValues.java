@@ -29,6 +29,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -50,14 +51,21 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
     List<String> texts = new ArrayList<>();
     ObjectNode merged = JSON.createObjectNode();
     for (Object part : entry.valueParts()) {
-      String text =
-          part instanceof Map<?, ?> map
-              ? YamlValues.text(YamlValues.of(map))
-              : read(inventory, part.toString());
-      texts.add(text);
-      merge(merged, text, part);
+      if (part instanceof Map<?, ?> map) {
+        ObjectNode inline = YamlValues.forHelm(map);
+        texts.add(YamlValues.text(inline));
+        YamlValues.merge(merged, inline);
+      } else {
+        texts.add(read(inventory, part.toString()));
+        merge(merged, texts.getLast(), part);
+      }
     }
     return new ChartValues(texts, leaves(merged));
+  }
+
+  /** Returns the values that Groundwork has merged for a chart of its own. */
+  public static ChartValues of(ObjectNode values) {
+    return new ChartValues(List.of(YamlValues.text(values)), leaves(values));
   }
 
   private static String read(Inventory inventory, String file) {
@@ -91,7 +99,7 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
     }
   }
 
-  private static SortedMap<String, JsonNode> leaves(JsonNode values) {
+  static SortedMap<String, JsonNode> leaves(JsonNode values) {
     SortedMap<String, JsonNode> leaves = new TreeMap<>();
     values.properties().forEach(each -> collect(each.getKey(), each.getValue(), leaves));
     return leaves;
@@ -109,7 +117,17 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
 
   /** Returns a digest that comments and the order of keys do not change. */
   String digest(boolean skipsCrds) {
-    return HexDigest.sha256((skipsCrds + " " + leaves).getBytes(UTF_8));
+    return HexDigest.sha256((skipsCrds + " " + comparable()).getBytes(UTF_8));
+  }
+
+  /**
+   * Returns the values, with the fractions of the inventory in the form that those of files have.
+   */
+  private SortedMap<String, JsonNode> comparable() {
+    SortedMap<String, JsonNode> all = new TreeMap<>(leaves);
+    all.replaceAll((path, value) ->
+        value.isBigDecimal() ? DoubleNode.valueOf(value.numberValue().doubleValue()) : value);
+    return all;
   }
 
   /**
@@ -131,7 +149,7 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
   }
 
   /** helm stores 1.0 as 1. */
-  private static boolean isSame(JsonNode one, JsonNode other) {
+  static boolean isSame(JsonNode one, JsonNode other) {
     return (one.isNumber() && other.isNumber())
         ? one.numberValue().doubleValue() == other.numberValue().doubleValue()
         : one.equals(other);
@@ -153,14 +171,14 @@ public record ChartValues(List<String> texts, SortedMap<String, JsonNode> leaves
 
   /** Returns the other values, which are the same whether or not the secrets were read. */
   public String withoutSecrets(Inventory inventory) {
-    var rest = new TreeMap<>(leaves);
+    var rest = comparable();
     rest.keySet().removeIf(this::isSecret);
     rest.values().removeIf(value -> ProblemList.hasPlaceholder(value.asString("")));
     rest.values().removeIf(value -> !InventorySecrets.in(value.asString(""), inventory).isEmpty());
     return rest.toString();
   }
 
-  private boolean isSecret(String path) {
+  boolean isSecret(String path) {
     // As in a list of environment variables, {name: DB_PASSWORD, value: …}.
     JsonNode label =
         path.endsWith("].value") ? leaves.get(path.replaceFirst("value$", "name")) : null;

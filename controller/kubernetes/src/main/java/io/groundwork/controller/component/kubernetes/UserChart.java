@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** An entry of {@code cluster.manifests} that is a Helm chart. */
+/** The pod network or an entry of {@code cluster.manifests}, if it is a Helm chart. */
 record UserChart(PlanContext planContext, String name) {
   /** Begins the name of a chart's directory, {@code chart-RELEASE.NAMESPACE}. */
   static final String PREFIX = "chart-";
@@ -63,8 +63,8 @@ record UserChart(PlanContext planContext, String name) {
     return planContext.archive(entry().source().file());
   }
 
-  private UserManifest entry() {
+  UserManifest entry() {
     return requireNonNull(
-        KubernetesCluster.of(planContext).orElseThrow().settings().manifests().get(name));
+        KubernetesCluster.of(planContext).orElseThrow().settings().charts().get(name));
   }
 }

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.NetworkSource;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.UserManifest;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
@@ -75,6 +76,29 @@ public final class UserManifests {
     Map<String, List<Resource>> work = new LinkedHashMap<>();
     controlPlanes(planContext).forEach(host -> work.put(host.name(), resources));
     return List.of(new Phase(KubeNode.NAME, "Manifests", work));
+  }
+
+  /**
+   * Returns what the first control plane does for a pod network that is a chart; nothing for any
+   * other. A repair and a reset do not depend on the release.
+   */
+  public static Phase networkChart(PlanContext planContext, boolean isReverted) {
+    NetworkSource network =
+        KubernetesCluster.of(planContext).map(cluster -> cluster.settings().network()).orElse(null);
+    Host first = WorkloadPhases.controlPlane(planContext).orElse(null);
+    if (first == null || network == null || network.chart() == null) {
+      return new Phase(KubeNode.NAME, "Network", Map.of());
+    }
+    UserChart chart = new UserChart(planContext, network.release());
+    List<Resource> work = new ArrayList<>(List.of(WorkloadPhases.directory()));
+    work.addAll(chart.files());
+    if (isReverted || planContext.isRepair()) {
+      return new Phase(KubeNode.NAME, "Network", Map.of(first.name(), work));
+    }
+    Instant start = Instant.ofEpochMilli(planContext.facts(first).clockMillis());
+    Phase release = chart.phase(KubeNode.NAME, first, start);
+    release.resourcesByHost().values().forEach(work::addAll);
+    return release.with(Map.of(first.name(), work));
   }
 
   /** Warns of manifests that the control planes have, and the inventory lacks. */

@@ -11,6 +11,10 @@ public final class WorkloadChecklist implements Checklist {
       Check.of(
           "chart-namespace",
           "the [release of a chart](docs/guides/kubernetes-charts.md#remove-rename-or-move-a-release) is in another namespace than its entry says");
+  public static final Check VALUE_TYPE =
+      Check.of(
+          "value-type",
+          "a value of an installed release [would change its type](docs/guides/kubernetes-charts.md#types-of-values)");
   public static final Check CONSOLE_LOCKED_OUT =
       Check.of(
               "console-locked-out",

@@ -34,10 +34,11 @@ final class ChartValueValidation {
       return;
     }
     ChartValueValidation validation = new ChartValueValidation(inventory, problems);
-    JsonNode values = YamlValues.of(settings.values());
+    JsonNode values = PulsarValues.given(settings);
     validation.entries(List.of(), values);
     validation.counts(values, placement.hosts().size());
-    validation.copies(values, new PulsarValues(settings, placement.hosts().size(), List.of(), ""));
+    validation.copies(
+        values, new PulsarValues(settings, placement.hosts().size(), List.of(), null, ""));
   }
 
   private void entries(List<String> path, JsonNode map) {
@@ -58,7 +59,7 @@ final class ChartValueValidation {
     if (reserved.isPresent()) {
       return reserved.get().refusal(path);
     }
-    if (keys.size() > 1 && keys.get(keys.size() - 2).equals(YamlValues.CONFIG_DATA)) {
+    if (keys.size() > 1 && keys.get(keys.size() - 2).equals(PulsarValues.CONFIG_DATA)) {
       return property(path, key, value);
     }
     boolean isInSection =
@@ -83,7 +84,7 @@ final class ChartValueValidation {
 
   private static boolean isMap(List<String> keys) {
     return PulsarValues.PARTS.contains(keys.get(0))
-        && (keys.size() == 1 || keys.equals(List.of(keys.get(0), YamlValues.CONFIG_DATA)));
+        && (keys.size() == 1 || keys.equals(List.of(keys.get(0), PulsarValues.CONFIG_DATA)));
   }
 
   private @Nullable Violation property(String path, String name, JsonNode value) {
@@ -148,7 +149,7 @@ final class ChartValueValidation {
     int bookies =
         YamlValues.wholeNumber(values.path("bookkeeper").path(COUNT), defaults.replicas());
     String key = "managedLedgerDefaultEnsembleSize";
-    JsonNode set = values.path("broker").path(YamlValues.CONFIG_DATA).path(key);
+    JsonNode set = values.path("broker").path(PulsarValues.CONFIG_DATA).path(key);
     int ensemble = YamlValues.wholeNumber(set, defaults.copies());
     if (bookies > 0 && ensemble > bookies) {
       report(
@@ -159,7 +160,7 @@ final class ChartValueValidation {
                   + " and the quorums in broker.configData"),
           set.isMissingNode()
               ? List.of("bookkeeper", COUNT)
-              : List.of("broker", YamlValues.CONFIG_DATA, key));
+              : List.of("broker", PulsarValues.CONFIG_DATA, key));
     }
   }
 

@@ -27,6 +27,8 @@ import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings.ProgramArchive;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
+import io.groundwork.controller.component.kubernetes.ChartChecks;
+import io.groundwork.controller.component.kubernetes.ChartValues;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
 import io.groundwork.controller.component.kubernetes.ImageSource;
 import io.groundwork.controller.component.kubernetes.KubernetesWorkload;
@@ -176,6 +178,17 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
               .findEdit(objects.claimedVolumes())
               .ifPresent(findings::add);
           new PulsarEdits(PulsarValues.of(settings, placement)).check(objects, findings);
+        }),
+        LiveCheck.CHANGES.check((changes, findings) -> {
+          for (Resource resource : changes.drifted().keySet()) {
+            if (resource instanceof HelmRelease release) {
+              PodPlacement placement = PodPlacement.of(planContext.inventory(), NAME);
+              PulsarValues values = PulsarValues.of(settings(placement.hosts().get(0)), placement);
+              new ChartChecks(planContext)
+                  .checkTypes(
+                      release, ChartValues.of(values.merged()), changes.queries(), findings);
+            }
+          }
         }));
   }
 

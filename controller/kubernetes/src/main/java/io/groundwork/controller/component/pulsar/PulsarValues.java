@@ -2,12 +2,18 @@ package io.groundwork.controller.component.pulsar;
 
 import io.groundwork.controller.component.HexDigest;
 import io.groundwork.controller.component.Templates;
+import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings;
 import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.kubernetes.PodPlacement;
+import io.groundwork.inventory.value.PlainScalar;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,10 +22,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param nodes number of nodes for Pulsar
  * @param tolerations for the taints of these nodes, each as a YAML map
+ * @param domain of the cluster's DNS; null for the one that the chart assumes
  * @param revision identifies these values in the cluster; empty while it is computed
  */
 public record PulsarValues(
-    PulsarSettings settings, int nodes, List<String> tolerations, String revision) {
+    PulsarSettings settings,
+    int nodes,
+    List<String> tolerations,
+    @Nullable String domain,
+    String revision) {
   /** The name of the release, which begins the names of all its objects. */
   public static final String RELEASE = "pulsar";
 
@@ -39,6 +50,9 @@ public record PulsarValues(
   static final List<String> PARTS =
       List.of("zookeeper", "bookkeeper", "autorecovery", "broker", "proxy", "toolset");
 
+  /** The key of maps that the chart copies into ConfigMaps, which accept only texts. */
+  static final String CONFIG_DATA = "configData";
+
   static final String EXTRA_OBJECTS = "extraDeploy";
 
   private static final int MOST_REPLICAS = 3;
@@ -50,11 +64,20 @@ public record PulsarValues(
     if (settings.dedicated() && !tolerations.contains(own)) {
       tolerations.add(own);
     }
+    String domain =
+        Optional.ofNullable(KubeNode.settings(placement.hosts().getFirst()).cluster())
+            .filter(KubernetesClusterSettings::hasOwnDomain)
+            .map(KubernetesClusterSettings::dnsDomain)
+            .orElse(null);
     PulsarValues values =
-        new PulsarValues(settings, placement.hosts().size(), List.copyOf(tolerations), "");
+        new PulsarValues(settings, placement.hosts().size(), List.copyOf(tolerations), domain, "");
     byte[] text = (settings.chart() + values.text()).getBytes(StandardCharsets.UTF_8);
     return new PulsarValues(
-        settings, values.nodes, values.tolerations, HexDigest.sha256(text).substring(0, 16));
+        settings,
+        values.nodes,
+        values.tolerations,
+        domain,
+        HexDigest.sha256(text).substring(0, 16));
   }
 
   /** Returns the administrators by the chart's name for them, sorted. */
@@ -120,7 +143,7 @@ public record PulsarValues(
     PARTS.forEach(part -> all.withObjectProperty(part).put("restartPodsOnConfigMapChange", true));
     ArrayNode marker = all.withArrayProperty(EXTRA_OBJECTS);
     all.remove(EXTRA_OBJECTS);
-    ObjectNode given = YamlValues.of(settings.values());
+    ObjectNode given = given(settings);
     ZooKeeperGuard.keepIn(given, all.path("zookeeper"));
     YamlValues.merge(all, given);
     if (all.path(EXTRA_OBJECTS) instanceof ArrayNode others) {
@@ -129,9 +152,27 @@ public record PulsarValues(
     return all.set(EXTRA_OBJECTS, marker);
   }
 
+  /** Returns the inventory's values. A key without a value leaves Groundwork's as it is. */
+  static ObjectNode given(PulsarSettings settings) {
+    return YamlValues.forHelm(
+        (Map<?, ?>) withTexts(YamlValues.withoutEmpty(settings.values()), false));
+  }
+
+  private static Object withTexts(Object value, boolean isText) {
+    return switch (value) {
+      case Map<?, ?> map -> {
+        Map<Object, Object> copy = new LinkedHashMap<>(map);
+        copy.replaceAll((key, item) -> withTexts(item, isText || key.equals(CONFIG_DATA)));
+        yield copy;
+      }
+      case List<?> list -> list.stream().map(item -> withTexts(item, isText)).toList();
+      default -> isText && !value.equals(PlainScalar.NULL) ? value.toString() : value;
+    };
+  }
+
   /** Checks whether the inventory's values switch TLS on. */
   boolean hasTls() {
-    return YamlValues.of(settings.values()).at("/tls/enabled").asBoolean(false);
+    return given(settings).at("/tls/enabled").asBoolean(false);
   }
 
   /** Returns the number of pods of a part of the chart, such as {@code bookkeeper}. */

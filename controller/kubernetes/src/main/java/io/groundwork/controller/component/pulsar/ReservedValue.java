@@ -26,7 +26,7 @@ enum ReservedValue {
   METADATA(
       "would part the messages from their metadata",
       "remove it: the metadata are in the chart's own ZooKeeper, and name each bookie by its pod",
-      "metadataPrefix clusterDomain standalone.enabled components.oxia components.zookeeper"
+      "metadataPrefix standalone.enabled components.oxia components.zookeeper"
           + " zookeeper.externalZookeeperServerList pulsar_metadata.userProvidedZookeepers"
           + " pulsar_metadata.configurationStore pulsar_metadata.configurationStoreMetadataPrefix",
       "(bookkeeperM|m)etadataServiceUri|(configurationM|m)etadataStoreUrl|zkServers"
@@ -43,6 +43,7 @@ enum ReservedValue {
       "initialize useReleaseStatus components.bookkeeper components.broker components.proxy"
           + " components.toolset toolset.useProxy"),
   NAMESPACE("has a setting of its own", "set pulsar.namespace", "namespace namespaceCreate"),
+  DOMAIN("has a setting of its own", "set kubeadm.cluster.dns_domain", "clusterDomain"),
   IMAGE(
       "has a setting of its own",
       "set pulsar.image",

@@ -173,20 +173,31 @@ class UserChartTest {
   }
 
   private Findings review(String component, String revisions) throws IOException {
+    String stored =
+        """
+        {"chart": {"metadata": {"name": "metallb", "version": "0.14.0"}},
+         "config": {"same": 1, "password": "hunter22", "list": ["a"], "gone": true}}
+        """;
+    return review(cluster, component, release(), revisions, stored);
+  }
+
+  /** Reviews a change of a release, whose last revision helm has stored as this JSON. */
+  static Findings review(
+      PlanContextBuilder cluster,
+      String component,
+      Resource release,
+      String revisions,
+      String stored)
+      throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed)) {
-      out.write(
-          """
-          {"chart": {"metadata": {"name": "metallb", "version": "0.14.0"}},
-           "config": {"same": 1, "password": "hunter22", "list": ["a"], "gone": true}}
-          """
-              .getBytes(UTF_8));
+      out.write(stored.getBytes(UTF_8));
     }
     String record =
         Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
-    NodeQueries queries =
-        (host, query) -> listOf(query.equals(ChartRevision.query("lb")) ? revisions : record);
-    var changes = new LiveCheck.Changes(Map.of(release(), Drift.NONE), (a, b) -> true, queries);
+    var listing = ChartRevision.query(revisions.split("\t", 2)[0]);
+    NodeQueries queries = (host, query) -> listOf(query.equals(listing) ? revisions : record);
+    var changes = new LiveCheck.Changes(Map.of(release, Drift.NONE), (a, b) -> true, queries);
     var checks = PlanContextBuilder.component(component).liveChecks(cluster.planContext());
     return Findings.of(findings -> checks.run(LiveCheck.CHANGES, changes, findings));
   }

@@ -25,7 +25,7 @@ public final class KubeadmChecklist implements Checklist {
   public static final Check CLUSTER_EDIT =
       Check.of(
           "cluster-edit",
-          "the inventory has another name, role or network than a running node; a warning for another endpoint, unless it is a virtual address");
+          "the inventory has another name, role, network or DNS domain than a running node; a warning for another endpoint, unless it is a virtual address");
   public static final Check CLUSTER_MEMBER =
       Check.of(
           "cluster-member",

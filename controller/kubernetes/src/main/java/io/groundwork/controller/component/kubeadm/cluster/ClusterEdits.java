@@ -22,9 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Refuses edits of what was fixed when a node joined its cluster: its name, its role and the
- * networks. It reads the node's files, so it needs no API server. What they do not show is not
- * compared.
+ * Refuses edits of what was fixed when a node joined its cluster: its name, its role, the networks
+ * and the DNS domain. It reads the node's files, so it needs no API server. What they do not show
+ * is not compared.
  */
 public final class ClusterEdits {
   static final String PLUGINS = "/etc/cni/net.d/10-groundwork.conflist";
@@ -39,6 +39,7 @@ public final class ClusterEdits {
   static final FileLines ENDPOINT =
       new FileLines("/etc/kubernetes/admin.conf", "    server: https://");
 
+  static final FileLines DOMAIN = new FileLines("/var/lib/kubelet/config.yaml", "clusterDomain:");
   private static final Pattern NODE = Pattern.compile("CN=([^@,]+)@\\d+");
   private static final String NEW_CLUSTER =
       " Another value needs a new cluster: reset --delete-data with the former inventory deletes"
@@ -60,7 +61,7 @@ public final class ClusterEdits {
 
   public static List<FactRequest<?>> requests() {
     List<FactRequest<?>> requests = PathState.of(List.of(PLUGINS, KUBELET, API_SERVER));
-    requests.addAll(List.of(SERVICES, PODS, ALLOCATES, ENDPOINT));
+    requests.addAll(List.of(SERVICES, PODS, ALLOCATES, ENDPOINT, DOMAIN));
     return requests;
   }
 
@@ -69,9 +70,23 @@ public final class ClusterEdits {
     network(SERVICES, "service_network", cluster.settings().serviceNetwork());
     network(PODS, "pod_network", cluster.settings().podNetwork());
     podsOfNode();
+    value(node, DOMAIN)
+        .map(present -> present.replaceAll("[\"']|\\.[\"']?$", ""))
+        .filter(present -> !present.equals(cluster.settings().dnsDomain()))
+        .ifPresent(this::otherDomain);
     endpoint(node)
         .filter(present -> !present.equals(cluster.endpoint()))
         .ifPresent(this::otherEndpoint);
+  }
+
+  private void otherDomain(String present) {
+    check.error(
+        "the cluster's dns_domain is "
+            + present
+            + ", the inventory has "
+            + cluster.settings().dnsDomain(),
+        "running pods, certificates and the tokens of service accounts keep the domain",
+        "Set kubeadm.cluster.dns_domain: " + present + "." + NEW_CLUSTER);
   }
 
   private void otherEndpoint(String present) {

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubeadm.node.KubeadmSettings;
+import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.NetworkSource;
 import io.groundwork.controller.component.kubeadm.node.KubernetesClusterSettings.SourceFile;
 import io.groundwork.controller.component.kubeadm.node.NameServers;
 import io.groundwork.inventory.Host;
@@ -26,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Defines how prepared machines become a cluster, and in which order: see {@link #all()}. */
+/** Defines how prepared machines become a cluster, and in which order: see {@link #all}. */
 public final class ClusterPhases {
   private static final String NETWORK_FILE = "network.yaml";
 
@@ -47,16 +48,17 @@ public final class ClusterPhases {
    * be asked in a run that only reads.
    *
    * @param isReverted whether the phases are reverted, in reverse order
+   * @param chart the resources and gates of a pod network that is a chart
    */
-  public static List<Phase> of(PlanContext planContext, boolean isReverted) {
+  public static List<Phase> of(PlanContext planContext, boolean isReverted, Phase chart) {
     return KubernetesCluster.of(planContext)
         .filter(cluster -> planContext.facts().containsKey(cluster.controlPlane().name()))
-        .map(cluster -> new ClusterPhases(planContext, cluster, isReverted).all())
+        .map(cluster -> new ClusterPhases(planContext, cluster, isReverted).all(chart))
         .orElse(List.of());
   }
 
   /** Control planes join one at a time, because etcd accepts one new member at a time. */
-  private List<Phase> all() {
+  private List<Phase> all(Phase chart) {
     List<Host> nodes = planContext.hostsWith(KubeNode.NAME);
     List<Phase> phases = new ArrayList<>();
     if (cluster.importsImages()) {
@@ -75,14 +77,17 @@ public final class ClusterPhases {
         planContext.inventory().with(KubeNode.NAME).stream()
             .filter(planContext::isUnreachable)
             .toList();
-    Phase network =
-        phase(
-            "Network",
+    List<Gate> gates = new ArrayList<>(chart.gates());
+    NodesInitialized.of(cluster, nodes).ifPresent(gates::add);
+    gates.add(new NodesReady(first.name(), nodes, false));
+    gates.add(
+        new PodsConnected(
+            first.name(),
             nodes,
-            this::network,
-            List.of(
-                new NodesReady(first.name(), nodes, false),
-                new PodsConnected(first.name(), nodes, absent, node(first).sandboxImage())));
+            absent,
+            node(first).sandboxImage(),
+            cluster.settings().dnsDomain()));
+    Phase network = phase("Network", nodes, host -> network(host, chart), gates);
     phases.add(AppliedManifests.alsoOnFutureFirst(planContext, network));
     List<Gate> pulls = ImagesPulled.of(first.name(), nodes);
     if (!pulls.isEmpty() && planContext.inventory().bundle() == null) {
@@ -155,19 +160,21 @@ public final class ClusterPhases {
     return work;
   }
 
-  private List<Resource> network(Host host) {
+  private List<Resource> network(Host host, Phase chart) {
     List<Resource> work = new ArrayList<>();
-    SourceFile manifest = cluster.settings().network();
-    if (manifest == null) {
+    NetworkSource source = cluster.settings().network();
+    if (source == null) {
       if (!isReverted) {
         work.add(routed(host).plugins());
       }
       work.addAll(routed(host).resources(isReverted));
-    } else if (host.equals(first)) {
-      work.addAll(objects(planContext.archive(manifest.file())));
+    } else if (host.equals(first) && source.file() != null) {
+      work.addAll(objects(planContext.archive(source.file())));
     }
     if (host.equals(first)) {
       work.addAll(labels());
+      // After the labels and taints, which decide where the hooks of the chart can run.
+      work.addAll(chart.resourcesByHost().getOrDefault(host.name(), List.of()));
     }
     return work;
   }
@@ -191,7 +198,8 @@ public final class ClusterPhases {
   public static Optional<KubernetesObjects> networkObjects(PlanContext planContext) {
     return KubernetesCluster.of(planContext)
         .map(cluster -> cluster.settings().network())
-        .map(source -> networkObjects(planContext.archive(source.file())));
+        .map(NetworkSource::file)
+        .map(file -> networkObjects(planContext.archive(file)));
   }
 
   private static KubernetesObjects networkObjects(ArchiveFile file) {

@@ -116,7 +116,7 @@ public final class ClusterPreflight {
                     .map(route -> "is in the network " + route.network() + " on " + route.device()))
             .toList();
     boolean isBridgeTaken =
-        cluster.settings().network() == null
+        cluster.settings().usesRoutes()
             && networks(node).anyMatch(route -> route.device().equals(PodNetworkLeftovers.BRIDGE));
     if ((inside.isEmpty() && !isBridgeTaken) || node.isInterrupted()) {
       check.pass("no interface uses " + pods + " or " + services);

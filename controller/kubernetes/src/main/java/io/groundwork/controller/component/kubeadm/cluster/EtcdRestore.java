@@ -234,7 +234,8 @@ public record EtcdRestore(
         Stream.concat(controlPlanes().stream(), workers().stream()).map(KubeNode::host).toList();
     List<Gate> gates = new ArrayList<>();
     if (nodes.size() == hosts.inventory().with(KubeNode.NAME).size()) {
-      gates.add(new PodsConnected(first.name(), nodes, List.of(), first.sandboxImage()));
+      String domain = KubernetesCluster.of(hosts.inventory()).orElseThrow().settings().dnsDomain();
+      gates.add(new PodsConnected(first.name(), nodes, List.of(), first.sandboxImage(), domain));
     }
     controlPlanes().forEach(node -> gates.add(new ControlPlaneReady(node.host())));
     gates.add(new NodesReady(first.name(), nodes, false));

@@ -28,13 +28,15 @@ import java.util.stream.Collectors;
  * @param nodes those that take part in this run
  * @param absent those that cannot be reached; a pod there might never start
  * @param image that all nodes have, because every pod needs it
+ * @param domain of the cluster's DNS
  */
-record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, String image)
+record PodsConnected(
+    String controlPlane, List<Host> nodes, List<Host> absent, String image, String domain)
     implements ClusterGate, TrialGate {
   private static final String NAME = "groundwork-network-check";
   private static final String ORDINARY = "groundwork-ordinary-check";
   private static final String LABEL = "app=" + NAME;
-  private static final String DNS_NAME = "kubernetes.default.svc.cluster.local";
+  private static final String DNS_NAME = "kubernetes.default.svc.";
 
   /** A port that is closed: a refused connection proves that the pod is reachable. */
   private static final String PORT = ":9";
@@ -260,7 +262,7 @@ record PodsConnected(String controlPlane, List<Host> nodes, List<Host> absent, S
               nodeQueries.ask(
                   node.name(),
                   new KubernetesQuery.PodConnections(
-                      pod.uid(), targets, dns, DNS_NAME, KUBECTL_MILLIS));
+                      pod.uid(), targets, dns, DNS_NAME + domain, KUBECTL_MILLIS));
           if (!result.isAnswered()) {
             String why = "from a pod on " + node.name() + ": " + result.why();
             return evaluate(

@@ -30,8 +30,12 @@ public record PackagePlan(KubeNode kubeNode) {
       Pattern.compile(
           "(.+\\.el[1-9]\\d(?:_\\d+)?(?:\\.\\d+)*)\\.(?:x86_64|x86_64_v2|aarch64|ppc64le|s390x)");
 
-  public List<Resource> all() {
-    List<Resource> work = new ArrayList<>(repositories());
+  /**
+   * @param isReverted whether they are taken back. A node may have Docker's repository from the
+   *     time before its containerd came from an archive
+   */
+  public List<Resource> all(boolean isReverted) {
+    List<Resource> work = new ArrayList<>(repositories(isReverted || needsDockers()));
     // Also if nothing is missing, because the resource tracks packages of earlier runs by this
     // name.
     work.add(new Packages(KubeNode.NAME, wanted()));
@@ -39,13 +43,21 @@ public record PackagePlan(KubeNode kubeNode) {
   }
 
   public List<Repository> repositories() {
+    return repositories(needsDockers());
+  }
+
+  private boolean needsDockers() {
+    return kubeNode.usesDocker() || kubeNode.settings().archive(Name.CONTAINERD).isEmpty();
+  }
+
+  private List<Repository> repositories(boolean withDockers) {
     List<Repository> all = new ArrayList<>();
     PackageSource kubernetes = kubeNode.settings().repository();
     if (kubernetes != null) {
       all.add(repository(PackageSource.NAME, kubernetes));
     }
     PackageSource docker = kubeNode.settings().dockerRepository();
-    if (docker != null && !usesApt()) {
+    if (docker != null && withDockers && !usesApt()) {
       all.add(repository(PackageSource.DOCKER, docker));
     }
     return all;

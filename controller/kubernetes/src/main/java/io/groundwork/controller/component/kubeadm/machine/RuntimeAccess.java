@@ -101,7 +101,7 @@ public record RuntimeAccess(Inventory inventory, KubeNode node) {
         ? proxy
         : proxy
             .except(Stream.of(cluster.podNetwork().text(), cluster.serviceNetwork().text()))
-            .except(Stream.of("svc", "cluster.local"))
+            .except(Stream.of("svc", cluster.dnsDomain()))
             .except(
                 Stream.ofNullable(cluster.endpoint())
                     .map(e -> e.replaceAll(":\\d+$|[\\[\\]]", "")));

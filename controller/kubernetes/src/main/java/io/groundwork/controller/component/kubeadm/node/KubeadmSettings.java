@@ -63,7 +63,9 @@ public record KubeadmSettings(
                 "Applied to machines that have not joined a cluster. Members get it with their next upgrade.",
             see = "docs/guides/kubernetes.md#package-sources")
         @Nullable PackageSource repository,
-    @Setting(doc = "Docker's repository, which has containerd for dnf and yum. Not used with apt.")
+    @Setting(
+            doc =
+                "Docker's repository, which has containerd for dnf and yum. Not used with apt, or with an archive of containerd.")
         @OnChange(
             value = DEPENDS,
             note =

@@ -11,8 +11,10 @@ import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
 import io.groundwork.inventory.value.Cidr;
+import io.groundwork.inventory.value.PlainScalar;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,15 +46,18 @@ public record KubernetesClusterSettings(
         Cidr podNetwork,
     @Setting(doc = "Network of the services.", value = "10.96.0.0/16") @OnChange(REFUSED)
         Cidr serviceNetwork,
+    @Setting(doc = "DNS domain of the services.", value = KubernetesClusterSettings.DOMAIN)
+        @OnChange(REFUSED)
+        String dnsDomain,
     @Setting(
             doc =
-                "Manifest of a pod network such as Calico, Flannel or Cilium. Default: routes"
+                "Manifest or chart of a pod network such as Calico, Flannel or Cilium. Default: routes"
                     + " between the nodes, for a small network without routers in between.")
         @OnChange(
             value = DEPENDS,
-            note = "Added or removed: refused. Another manifest: applied.",
+            note = "Added or removed: refused. Another manifest or chart: applied.",
             see = "docs/guides/kubernetes.md#pod-network")
-        @Nullable SourceFile network,
+        @Nullable NetworkSource network,
     @Setting(
             doc = "Registry for the images of Kubernetes.",
             value = KubernetesClusterSettings.REGISTRY)
@@ -86,6 +91,7 @@ public record KubernetesClusterSettings(
   /** The registry of the Kubernetes project. */
   public static final String REGISTRY = "registry.k8s.io";
 
+  static final String DOMAIN = "cluster.local";
   static final String GUIDE = "docs/guides/kubernetes-settings.md";
   static final String CHARTS = "docs/guides/kubernetes-charts.md";
 
@@ -111,6 +117,40 @@ public record KubernetesClusterSettings(
       @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
       @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
       @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {}
+
+  /** A pod network. A valid one has either a file or a chart. */
+  public record NetworkSource(
+      @Setting(doc = "Path of a file or a folder, or file: or https: URL. Required without chart.")
+          @Nullable String file,
+      @Setting(doc = "Instead of file: a packaged Helm chart, as a path, or file: or https: URL.")
+          @Nullable String chart,
+      @Setting(doc = "Name of the chart's release.", value = NetworkSource.RELEASE)
+          @OnChange(value = DEPENDS, note = "A second release beside the first.", see = CHARTS)
+          String release,
+      @Setting(doc = "Namespace of the chart's release. Default: default.")
+          @OnChange(
+              value = DEPENDS,
+              note = "Refused until you have uninstalled the release.",
+              see = CHARTS)
+          @Nullable String namespace,
+      @Setting(doc = "Values of the chart: a map, the path of a YAML file, or a list of these.")
+          @OnChange(value = DEPENDS, note = "The release is upgraded.", see = CHARTS)
+          @Nullable Object values,
+      @Setting(doc = "Paths of the chart's values whose type may change.", value = "[]")
+          List<String> accept,
+      @Setting(doc = "SHA-512 of the file, in hex.") @Nullable String sha512,
+      @Setting(doc = "SHA-256 of the file, in hex.") @Nullable String sha256,
+      @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download) {
+    public static final String RELEASE = "network";
+
+    /**
+     * Returns the same as an entry. The nodes and their pods are awaited instead of its workloads.
+     */
+    public UserManifest entry() {
+      return new UserManifest(
+          file, chart, namespace, values, false, sha512, sha256, download, accept, false);
+    }
+  }
 
   /** An entry of {@code manifests}. A valid one has either a file or a chart. */
   public record UserManifest(
@@ -141,7 +181,7 @@ public record KubernetesClusterSettings(
       @Setting(doc = DownloadPlace.DOC, value = "here") DownloadPlace download,
       @Setting(
               doc =
-                  "StatefulSets of the file that may delete claims when they shrink, as NAMESPACE/NAME=REPLICAS.",
+                  "StatefulSets of the file that may delete claims when they shrink, as NAMESPACE/NAME=REPLICAS. For a chart: the paths of values whose type may change.",
               value = "[]")
           List<String> accept,
       @Setting(doc = "Whether its workloads and Jobs are awaited.", value = "true") boolean wait_) {
@@ -155,7 +195,9 @@ public record KubernetesClusterSettings(
 
     /** Returns the maps and the paths of {@code values}, of which later ones win. */
     public List<?> valueParts() {
-      return values instanceof List<?> list ? list : Stream.ofNullable(values).toList();
+      return (values instanceof List<?> list ? list.stream() : Stream.ofNullable(values))
+          .filter(part -> !PlainScalar.EMPTY.equals(part))
+          .toList();
     }
 
     /** Returns the file or the chart. */
@@ -176,6 +218,21 @@ public record KubernetesClusterSettings(
       }
     }
     return all;
+  }
+
+  /** Returns the charts of the pod network and of the manifests, by the names of their releases. */
+  public Map<String, UserManifest> charts() {
+    Map<String, UserManifest> charts = new LinkedHashMap<>(manifests);
+    charts.values().removeIf(entry -> !entry.isChart());
+    if (network != null && network.chart() != null) {
+      charts.put(network.release(), network.entry());
+    }
+    return charts;
+  }
+
+  /** Checks whether the DNS domain differs from the one that kubeadm and charts assume. */
+  public boolean hasOwnDomain() {
+    return !dnsDomain.equals(DOMAIN);
   }
 
   /** Checks whether routes between the nodes connect the pods. */

@@ -5,9 +5,11 @@ import io.groundwork.inventory.tree.YamlText;
 import io.groundwork.inventory.value.PlainScalar;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -34,51 +36,65 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads, merges and writes settings of any shape, for Helm and Kubernetes. */
 public final class YamlValues {
-  /** The key of maps that the chart copies into ConfigMaps, which accept only texts. */
-  public static final String CONFIG_DATA = "configData";
-
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final ImplicitTuple NO_TAG = new ImplicitTuple(true, true);
 
-  /** Matches the keys that begin like a number or like null, or have a control character. */
-  private static final Pattern UNUSUAL_KEY = Pattern.compile("(?s)|[-+.~0-9].*|.*[\\x00-\\x1F].*");
+  /**
+   * Matches the keys that begin like a number or like null, would merge, or have a control
+   * character.
+   */
+  private static final Pattern UNUSUAL_KEY =
+      Pattern.compile("(?s)|<<|[-+.~0-9].*|.*[\\x00-\\x1F].*");
 
   private YamlValues() {}
 
-  /** Returns the values of the inventory with the types that helm gives them. */
+  /** Returns the values with the types that helm gives the same lines in a file. */
+  public static ObjectNode forHelm(Map<?, ?> values) {
+    return (ObjectNode) node(values, HelmScalars::typed);
+  }
+
+  /**
+   * Returns the fields of a program of Kubernetes. A number such as 0.50 stays a text, which a
+   * quantity must be. A key without a value is left out.
+   */
   public static ObjectNode of(Map<?, ?> values) {
-    return (ObjectNode) node(values, false);
+    return (ObjectNode)
+        node(
+            withoutEmpty(values),
+            plain ->
+                plain.isUnambiguous()
+                    ? HelmScalars.typed(new PlainScalar(plain.text().toLowerCase(Locale.ROOT)))
+                    : NODES.stringNode(plain.text()));
   }
 
-  private static JsonNode node(Object value, boolean isText) {
+  /** Returns the same without the keys and items that have no value. */
+  public static Object withoutEmpty(Object value) {
     if (value instanceof Map<?, ?> map) {
-      ObjectNode object = NODES.objectNode();
-      map.forEach(
-          (key, item) -> object.set(key.toString(), node(item, key.equals(CONFIG_DATA) || isText)));
-      return object;
+      Map<Object, Object> rest = new LinkedHashMap<>(map);
+      rest.values().removeIf(PlainScalar.EMPTY::equals);
+      rest.replaceAll((key, item) -> withoutEmpty(item));
+      return rest;
     }
-    if (value instanceof List<?> list) {
-      return NODES.arrayNode().addAll(list.stream().map(item -> node(item, isText)).toList());
-    }
-    if (value.equals(PlainScalar.NULL)) {
-      return NODES.nullNode();
-    }
-    return value instanceof PlainScalar plain && !isText
-        ? typed(plain.text())
-        : NODES.stringNode(value.toString());
+    return value instanceof List<?> list
+        ? list.stream()
+            .filter(item -> !PlainScalar.EMPTY.equals(item))
+            .map(YamlValues::withoutEmpty)
+            .toList()
+        : value;
   }
 
-  /** Follows YAML 1.1, as helm does. But a number that would change, like 3.10, stays a text. */
-  private static JsonNode typed(String text) {
-    if (text.matches("(?i)true|yes|on|y|false|no|off|n")) {
-      return NODES.booleanNode(text.matches("(?i)true|yes|on|y"));
-    }
-    if (text.matches("0[0-7]{1,4}|0|-?[1-9][0-9]{0,17}")) {
-      return NODES.numberNode(Long.decode(text));
-    }
-    return text.matches("-?(0|[1-9][0-9]*)\\.[0-9]*[1-9]")
-        ? NODES.numberNode(new BigDecimal(text))
-        : NODES.stringNode(text);
+  private static JsonNode node(Object value, Function<PlainScalar, JsonNode> types) {
+    return switch (value) {
+      case Map<?, ?> map -> {
+        ObjectNode object = NODES.objectNode();
+        map.forEach((key, item) -> object.set(key.toString(), node(item, types)));
+        yield object;
+      }
+      case List<?> list ->
+          NODES.arrayNode().addAll(list.stream().map(item -> node(item, types)).toList());
+      case PlainScalar plain -> types.apply(plain);
+      default -> NODES.stringNode(value.toString());
+    };
   }
 
   /** Merges maps key by key; all else replaces. Null stays, so that helm drops its default, too. */
@@ -160,6 +176,12 @@ public final class YamlValues {
         write(item, out);
       }
       out.emit(new SequenceEndEvent(null, null));
+    } else if (value instanceof HelmScalars.Spelled number) {
+      // SnakeYAML would put digits with a leading zero in quotes.
+      out.emit(
+          scalar(
+              number.spelling().matches("0[\\d_]+") ? number.asString() : number.spelling(),
+              false));
     } else {
       out.emit(scalar(value.asString("null"), value.isString()));
     }

@@ -39,6 +39,7 @@ class ClusterEditsTest {
     line(ClusterEdits.SERVICES, "10.96.0.0/16");
     line(ClusterEdits.PODS, "10.244.0.0/16");
     line(ClusterEdits.ENDPOINT, "10.77.0.11:6443");
+    line(ClusterEdits.DOMAIN, " cluster.local");
     cluster
         .facts("w1")
         .file(ClusterEdits.KUBELET, KUBELET_OF_W1)
@@ -70,6 +71,7 @@ class ClusterEditsTest {
           /components/kubeadm/cluster/pod_network | 10.245.0.0/16 | E cp1 cluster-edit: the cluster's pod_network is 10.244.0.0/16
           /components/kubeadm/cluster/network | {file: /dist/calico.yaml} | E w1 cluster-edit: the cluster connects its pods with routes
           /components/kubeadm/cluster/endpoint | 10.77.0.9:6443 | W cp1 cluster-edit: the cluster's endpoint is 10.77.0.11:6443
+          /components/kubeadm/cluster/dns_domain | k8s.example | E cp1 cluster-edit: the cluster's dns_domain is cluster.local, the inventory has k8s.example
           /hosts/w1/kubeadm/pods | 10.244.99.0/24 | E w1 cluster-edit: the pods on this node have 10.244.12.0/24
           /hosts/w1/address | 10.77.0.99 | E w1 cluster-edit: the pods on this node have 10.244.12.0/24
           /hosts/w1/kubeadm/node | control-plane | E w1 cluster-edit: the machine has joined as a worker

@@ -279,7 +279,7 @@ class ClusterPhasesTest {
 
   private boolean isResetWithoutACopy(String unit) {
     cluster.facts("w1").file(RoutedNetwork.UNIT_FILE, unit);
-    return ClusterPhases.of(cluster.planContext(), true).stream()
+    return PlanContextBuilder.component("kubeadm").installedPhases(cluster.planContext()).stream()
         .flatMap(phase -> phase.resourcesByHost().getOrDefault("w1", List.of()).stream())
         .anyMatch(new Unit(KubeNode.NETWORK_UNIT, unit)::equals);
   }

@@ -10,6 +10,7 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.SourceQuery.ImageSearch;
 import io.groundwork.agent.query.SourceQuery.PackageTrial;
 import io.groundwork.agent.query.SourceQuery.PlannedRepository;
+import io.groundwork.agent.resource.Repository;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Phase;
@@ -60,6 +61,20 @@ class NodeSupplyTest {
         .extracting(PlannedRepository::url)
         .containsExactly("https://m.example.net/1.34/rpm", "https://d.example.net");
     assertThat(trial().versions()).containsEntry("containerd.io", "");
+  }
+
+  @Test
+  void anArchiveOfContainerdNeedsNoRepositoryOfDockerButAResetRemovesIt() {
+    cluster.set("/components/kubeadm/docker_repository", "{url: 'https://d.example.net'}");
+    cluster.set(
+        "/components/kubeadm/archives",
+        "[{name: containerd, archive: /dist/containerd-2.3.9.tar.gz}, {name: runc, archive: /dist/runc, version: 1.4.5}]");
+    cluster.facts("w1").packageManager("dnf");
+    assertThat(trial().repositories()).isEmpty();
+    assertThat(cluster.resources("kubeadm", "w1")).noneMatch(Repository.class::isInstance);
+    assertThat(PlanContextBuilder.component("kubeadm").installedPhases(cluster.planContext()))
+        .flatMap(phase -> phase.resourcesByHost().getOrDefault("w1", List.of()))
+        .anyMatch(Repository.class::isInstance);
   }
 
   @Test
