@@ -9,13 +9,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -28,9 +33,25 @@ public final class ManifestText {
   /** Follows an image that its pod asks the registry for, even if the node has it. */
   public static final String ALWAYS = " Always";
 
+  private static final String DIGEST = "@sha256:\\p{XDigit}{64}";
+
+  /**
+   * An image outside of a container. Without a tag or digest, it may be only a part of the name.
+   */
+  private static final Pattern TAGGED =
+      Pattern.compile(
+          "([a-z0-9][\\w.:-]*/)*[a-z0-9][\\w.-]*(:\\w[\\w.-]*|(:[\\w.-]+)?" + DIGEST + ")");
+
+  /** An image with its registry, and with a version or a digest. A taint or a label has none. */
+  private static final Pattern HANDED_OVER =
+      Pattern.compile(
+          "(--?[\\w.-]+=)?(?<image>[a-z0-9-]+\\.[a-z0-9.-]+(:\\d+)?/[a-z0-9._/-]+(:v?\\d+\\.[\\w.-]+|(:[\\w.-]+)?"
+              + DIGEST
+              + "))");
+
   private ManifestText() {}
 
-  /** Returns the images of the containers in a manifest. */
+  /** Returns the images of a manifest: of its containers, and those that its operators start. */
   public static Set<String> images(String source, String manifest) {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
@@ -48,12 +69,34 @@ public final class ManifestText {
     if (value instanceof List<?> list) {
       list.forEach(each -> search(key, each, found));
     } else if (value instanceof Map<?, ?> map) {
-      if (("" + key).matches("(initC|c)ontainers") && map.get("image") instanceof String image) {
-        Object policy = map.get("imagePullPolicy");
-        boolean isLatest = ImageNames.complete(image).endsWith(":latest");
-        found.add("Always".equals(policy) || (policy == null && isLatest) ? image + ALWAYS : image);
+      boolean isContainer = ("" + key).matches("(initC|c)ontainers");
+      Object named = map.containsKey("image") ? map.get("image") : map.get("imageName");
+      if (named instanceof String image && (isContainer || TAGGED.matcher(image).matches())) {
+        String policy = Objects.toString(map.get("imagePullPolicy"), "");
+        // The tag decides, also beside a digest.
+        boolean isLatest =
+            image.contains(":latest@") || ImageNames.complete(image).endsWith(":latest");
+        found.add(
+            policy.equals("Always") || (policy.isEmpty() && isLatest) ? image + ALWAYS : image);
+      }
+      if (isContainer) {
+        Stream.of("command", "args", "env").forEach(part -> handedOver(map.get(part), found));
+      } else if ("ConfigMap".equals(map.get("kind")) && map.get("data") instanceof Map<?, ?> data) {
+        handedOver(data.values(), found);
       }
       map.forEach((inner, each) -> search(inner, each, found));
+    }
+  }
+
+  /** Finds the images that an operator gets in its arguments, its variables or a ConfigMap. */
+  private static void handedOver(@Nullable Object list, Set<String> found) {
+    for (Object item : list instanceof Collection<?> items ? items : List.of()) {
+      Matcher image =
+          HANDED_OVER.matcher(
+              String.valueOf(item instanceof Map<?, ?> variable ? variable.get("value") : item));
+      if (image.matches()) {
+        found.add(image.group("image"));
+      }
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  */
 record ImagePrograms(Inventory inventory, KubernetesCluster cluster, Path secrets) {
   static final String SKIP = "If the nodes get it elsewhere, run bundle with --skip ";
+  private static final String NO_TAGS = "--no-tags";
 
   /** The tags of etcd and CoreDNS can change with a patch, so only this release's kubeadm knows. */
   String kubeadm(Path to) throws IOException {
@@ -61,7 +62,11 @@ record ImagePrograms(Inventory inventory, KubernetesCluster cluster, Path secret
     try {
       List<String> inspect = skopeo("inspect", "--", image.split("/", 2)[0], arch);
       String format = "--format={{.Digest}} {{.Architecture}}";
-      String[] found = run(inspect, "--no-tags", format, "docker://" + image).split(" ", 2);
+      // Before 1.5.1, skopeo always lists the tags, too.
+      if (run(List.of("skopeo", "inspect", "--help")).contains(NO_TAGS)) {
+        inspect.add(NO_TAGS);
+      }
+      String[] found = run(inspect, format, "docker://" + image).split(" ", 2);
       if (!found[1].equals(arch)) {
         throw new IOException("the registry has it for " + found[1] + ", but not for " + arch);
       }

@@ -42,6 +42,7 @@ class BundleCommandTest {
           for last; do :; done
           case "$*" in
             *absent*) echo 'time="now" level=fatal msg="manifest unknown"' >&2; exit 1 ;;
+            *--help*) echo 'Flags: --no-tags' ;;
             *inspect*) echo sha256:1234 amd64 ;;
             *) file=${last#*:}; echo "$last" >"${file%%:*}" ;;
           esac
@@ -132,7 +133,8 @@ class BundleCommandTest {
     assertThat(folder.resolve("offline/packages.txt"))
         .content()
         .contains("apt containerd\n", "dnf containerd.io\n", "apt kubelet\n");
-    assertThat(calls()).contains("--src-authfile=", "docker://harbor.example.com/shop@sha256:1234");
+    assertThat(calls())
+        .contains("--no-tags", "--src-authfile=", "docker://harbor.example.com/shop@sha256:1234");
     try (Stream<Path> files = Files.walk(folder.resolve("offline"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertThat(file + new String(Files.readAllBytes(file), UTF_8) + calls())
@@ -161,6 +163,28 @@ class BundleCommandTest {
           .contains("the chart shop · the bundle lacks it");
     }
     assertThat(folder.resolve("calls")).doesNotExist();
+  }
+
+  /** Ubuntu 22.04 has skopeo 1.4.1. */
+  @Test
+  void aSkopeoWithoutTheOptionNoTagsServes() throws Exception {
+    String refusal =
+        "case \"$*\" in *--no-tags*) echo 'unknown flag: --no-tags' >&2; exit 1 ;; esac\n";
+    write(
+        "bin/skopeo",
+        "#!/bin/sh\n" + refusal + PROGRAMS.get("skopeo").replace("--no-tags", "--raw"));
+    run(0, "bundle -o offline");
+    assertThat(sources()).contains("harbor.example.com/shop:1 for amd64");
+  }
+
+  @Test
+  void theChartOfThePodNetworkBringsItsImages() throws Exception {
+    inventory.set(
+        "/components/kubeadm/cluster/network",
+        "{chart: %s/shop.tgz, values: {image: 'cni:1'}}".formatted(folder));
+    run(0, "bundle -o offline");
+    assertThat(sources())
+        .contains("the images of the chart network", "docker.io/library/cni:1 for amd64");
   }
 
   @Test
