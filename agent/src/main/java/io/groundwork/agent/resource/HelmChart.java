@@ -7,6 +7,7 @@ import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.KubernetesQuery.MissingOfRelease;
 import io.groundwork.agent.query.KubernetesQuery.ObjectsOfRelease;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.objects.ObjectRow;
 import io.groundwork.agent.resource.drift.Difference;
 import io.groundwork.agent.resource.drift.Drift;
 import io.groundwork.agent.resource.drift.MaskedText;
@@ -214,13 +215,13 @@ public record HelmChart(
       throw Helm.occupied(last.status().text(), last.secret(), namespace);
     }
     List<String> columns =
-        List.of(ObjectsOfRelease.HOOK, ".metadata.namespace", ".kind", ".metadata.name");
+        List.of(ObjectsOfRelease.HOOK, ObjectRow.NAMESPACE, ObjectRow.KIND, ObjectRow.NAME);
     var hooks = new ObjectsOfRelease(name, namespace, true, columns, KUBECTL_MILLIS);
-    for (String row : node.ask(hooks).orThrow().text().lines().toList()) {
-      String[] cells = row.split("\t", -1);
-      if (cells[0].matches(".*(install|upgrade).*")) {
+    for (ObjectRow hook : ObjectRow.parse(node.ask(hooks).orThrow().text(), columns)) {
+      if (hook.text(ObjectsOfRelease.HOOK).matches(".*(install|upgrade).*")) {
+        String place = "--namespace=" + hook.namespace();
         kubectl(
-            node, "delete", cells[2], cells[3], "--namespace=" + cells[1], "--ignore-not-found");
+            node, "delete", hook.text(ObjectRow.KIND), hook.name(), place, "--ignore-not-found");
       }
     }
     if (last.isPending()) {
