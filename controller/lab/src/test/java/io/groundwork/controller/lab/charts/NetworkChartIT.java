@@ -46,7 +46,7 @@ class NetworkChartIT {
     Path first =
         Files.writeString(
             folder.resolve("first.yaml"),
-            "{apiVersion: v1, kind: Namespace, metadata: {name: net}}\n");
+            "apiVersion: v1\nkind: Namespace\nmetadata: {name: net}\n");
     inventory
         .set(CLUSTER + "/network", "{file: " + first + "}")
         .set(CLUSTER + "/manifests/cni", chart);
