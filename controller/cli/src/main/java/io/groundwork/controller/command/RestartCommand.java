@@ -6,7 +6,9 @@ import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
+import io.groundwork.controller.command.connector.ResetOffsetsOperation;
 import io.groundwork.controller.command.connector.RestartConnectorOperation;
+import io.groundwork.controller.command.execution.TerminalPrompt;
 import io.groundwork.controller.component.Gate;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -29,6 +31,7 @@ import io.groundwork.controller.engine.review.ChangingCommand;
 import io.groundwork.controller.engine.review.IntendedChange;
 import io.groundwork.controller.engine.review.IntendedChange.OfServices;
 import io.groundwork.controller.engine.review.ReviewedChange;
+import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.RunAbortedException;
 import io.groundwork.controller.session.SessionException;
@@ -57,6 +60,7 @@ import picocli.CommandLine.Option;
           + " With kafka.restart: rack, the brokers of a rack restart together if their replicas allow it.",
       "",
       "With --connector: restarts only that connector of Kafka Connect and its failed tasks, and waits until they run."
+          + " With --reset-offsets, the connector starts over, and repeats all its messages."
     },
     footer = {
       "",
@@ -65,7 +69,8 @@ import picocli.CommandLine.Option;
       "  groundwork restart -i hosts.yaml",
       "  groundwork restart -i hosts.yaml --only kafka",
       "  groundwork restart -i hosts.yaml --limit node2",
-      "  groundwork restart -i hosts.yaml --connector shop"
+      "  groundwork restart -i hosts.yaml --connector shop",
+      "  groundwork restart -i hosts.yaml --connector shop --reset-offsets"
     })
 public final class RestartCommand extends HostCommand {
   @Option(
@@ -76,7 +81,7 @@ public final class RestartCommand extends HostCommand {
   @Option(
       names = "--yes",
       description =
-          "Do not ask if a member is hung, or the hosts know the cluster under another name.")
+          "Do not ask before --reset-offsets, if a member is hung, or if the hosts know the cluster under another name.")
   private boolean yes;
 
   @Option(
@@ -84,6 +89,11 @@ public final class RestartCommand extends HostCommand {
       paramLabel = "NAME",
       description = "Restart this connector and its failed tasks, and no service.")
   private @Nullable String connector;
+
+  @Option(
+      names = "--reset-offsets",
+      description = "With --connector: delete its offsets, so that it starts over.")
+  private boolean resetOffsets;
 
   @Override
   CommandKind kind() {
@@ -94,6 +104,16 @@ public final class RestartCommand extends HostCommand {
 
   @Override
   public void run(RunContext context) {
+    if (resetOffsets) {
+      if (connector == null) {
+        throw new InvalidInputException(
+            "--reset-offsets",
+            "it needs the name of a connector",
+            "Add --connector NAME. For a consumer group, use 'groundwork kafka consumer-groups'.");
+      }
+      new ResetOffsetsOperation(connector, dryRun, TerminalPrompt.consent(yes)).run(context);
+      return;
+    }
     if (connector != null) {
       new RestartConnectorOperation(connector, dryRun, consentAtTerminal(yes)).run(context);
       return;

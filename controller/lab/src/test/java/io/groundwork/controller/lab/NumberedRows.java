@@ -96,6 +96,22 @@ public final class NumberedRows {
     LostMessagesError.throwIfAny(missing(arrivals, newest), "of " + newest + " rows");
   }
 
+  /** Waits until the first row has arrived this often, and fails if it arrives more often. */
+  public void awaitFirstRow(int times) throws InterruptedException {
+    Instant end = Instant.now().plus(Duration.ofMinutes(1));
+    while (firstRows() < times && Instant.now().isBefore(end)) {
+      Thread.sleep(500);
+    }
+    assertThat(firstRows()).isEqualTo(times);
+  }
+
+  private int firstRows() {
+    return workers.stream()
+        .map(worker -> lab.asRoot(worker, "grep -cF '{id=1,' /srv/arrivals || true"))
+        .mapToInt(Integer::parseInt)
+        .sum();
+  }
+
   private static long missing(Map<Long, Arrival> arrivals, long newest) {
     return LongStream.rangeClosed(1, newest).filter(id -> !arrivals.containsKey(id)).count();
   }

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.query.Answer;
+import io.groundwork.agent.query.ConnectAnswer;
 import io.groundwork.agent.query.ConnectQuery;
+import io.groundwork.agent.query.ConnectorState;
+import io.groundwork.agent.query.ConnectorState.Instance;
+import io.groundwork.agent.query.ConnectorState.State;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorCluster;
+import io.groundwork.controller.component.kafkaconnect.connectors.OffsetReset;
 import io.groundwork.controller.component.kafkaconnect.connectors.SecretsFile;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunScenario;
@@ -22,6 +27,7 @@ import io.groundwork.controller.engine.plan.ClusterPlan;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -124,6 +130,94 @@ class ConnectorCommandsTest {
 
     cluster.awaited = new Answer.Failure("task 0 has failed", true);
     assertThat(run(new RestartConnectorOperation("shop", false, UserConsent.GIVEN))).isEqualTo(3);
+  }
+
+  private int reset(String name, UserConsent consent) {
+    scenario.exit = new ExitCodes(ExitCodes.FAILED);
+    return run(new ResetOffsetsOperation(name, false, consent));
+  }
+
+  private List<String> changes() {
+    return cluster.queries.stream()
+        .filter(query -> query instanceof ConnectQuery && !(query instanceof NodeQuery.ReadOnly))
+        .map(query ->
+            query instanceof ConnectQuery.SetState set
+                ? set.state().name()
+                : query.getClass().getSimpleName())
+        .toList();
+  }
+
+  private void addSink(String name, State state, Map<String, String> settings) {
+    Instance own = new Instance(state, "10.77.0.21:8083", null);
+    cluster.present.put(name, new ConnectorState("sink", settings, own, List.of()));
+    cluster.offsets.add(
+        new ConnectAnswer.Position(Map.of("kafka_topic", "rows"), Map.of("kafka_offset", "70")));
+  }
+
+  @Test
+  void aResetAsksWithWhatItRepeatsAndChangesNothingWithoutConsent() {
+    addSink("file", State.RUNNING, Map.of());
+    List<String> questions = new ArrayList<>();
+
+    assertThat(run(new ResetOffsetsOperation("file", true, UserConsent.GIVEN))).isEqualTo(2);
+    assertThat(reset("file", question -> !questions.add(question))).isEqualTo(3);
+    assertThat(reset("shop", question -> !questions.add(question))).isEqualTo(3);
+
+    assertThat(questions.get(0))
+        .contains("consumer group connect-file", "up to 70 messages of rows");
+    assertThat(questions.get(1))
+        .contains("to its topics a second time", "the connector is running");
+    assertThat(changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop, RUNNING, RUNNING",
+    "shop, PAUSED, PAUSED",
+    "shop, STOPPED, RUNNING",
+    "shop, FAILED, RUNNING",
+    "unlisted, STOPPED, STOPPED"
+  })
+  void aResetKeepsTheStateUnlessAListedConnectorIsStoppedOrFailed(
+      String name, State before, String after) {
+    addSink(name, before, Map.of());
+    assertThat(reset(name, UserConsent.GIVEN)).isZero();
+    assertThat(changes()).containsExactly("STOPPED", "DeleteOffsets", after);
+  }
+
+  @Test
+  void aConnectorThatKeepsItsOffsetsIsResumedAndTheResetFails() {
+    addSink("file", State.RUNNING, Map.of());
+    cluster.keepsOffsets = true;
+
+    assertThat(reset("file", UserConsent.GIVEN)).isEqualTo(3);
+
+    assertThat(changes()).endsWith("DeleteOffsets", "RUNNING");
+    assertThat(scenario.events(Event.Failed.class))
+        .map(Event.Failed::what)
+        .contains("the offsets of connector file were not reset");
+  }
+
+  @Test
+  void aSinkThatWouldBeginAtTheEndIsNotResetUntilItBeginsAtTheOldestMessage() {
+    addSink("file", State.RUNNING, Map.of(OffsetReset.START, "latest"));
+    assertThat(reset("file", UserConsent.GIVEN)).isEqualTo(3);
+    cluster.hosts.set(
+        "/components/kafka-connect/properties", "{consumer.auto.offset.reset: latest}");
+    addSink("file", State.RUNNING, Map.of());
+    assertThat(reset("file", UserConsent.GIVEN)).isEqualTo(3);
+    assertThat(changes()).isEmpty();
+
+    addSink("file", State.RUNNING, Map.of(OffsetReset.START, "earliest"));
+    assertThat(reset("file", UserConsent.GIVEN)).isZero();
+  }
+
+  @Test
+  void theConnectorOfAMirrorIsNotReset() {
+    assertThatThrownBy(() -> reset("mirror-east-messages", UserConsent.GIVEN))
+        .isInstanceOfSatisfying(
+            InvalidInputException.class,
+            e -> assertThat(e.failure().toString()).contains("remove --mirror east"));
   }
 
   @ParameterizedTest

@@ -33,6 +33,7 @@ import io.groundwork.controller.component.kafkaconnect.cluster.InstalledWorker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
+import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorUsage;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValidation;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
@@ -183,6 +184,15 @@ public final class KafkaConnectComponent
       accounts.put(WorkerIdentity.USER, WorkerIdentity.account(inventory));
     }
     return accounts;
+  }
+
+  /** Connect resets the offsets of a sink by deleting its group, with the sink's own login. */
+  @Override
+  public Set<String> groupOwners(Inventory inventory) {
+    return ConnectorUsage.listed(inventory).stream()
+        .filter(each -> each.group().isPresent())
+        .map(each -> WantedConnector.account(each.name()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns all connectors that the inventory asks for. */

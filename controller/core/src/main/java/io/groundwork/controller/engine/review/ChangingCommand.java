@@ -41,6 +41,7 @@ public enum ChangingCommand {
   REMOVE_DEAD_HOST,
   /** Also the deletion of expired messages from full disks, before an install. */
   REMOVE_TOPIC,
+  /** Also the deletion of only its offsets. */
   REMOVE_CONNECTOR,
   RESTART_CONNECTOR,
   REMOVE_MIRROR,

@@ -19,6 +19,9 @@ public interface ServiceAccounts {
   /** Returns the accounts by name; empty if no host has the component. */
   Map<String, UserSettings> accounts(Inventory inventory);
 
+  /** Returns the accounts that may also delete their consumer groups. */
+  Set<String> groupOwners(Inventory inventory);
+
   /** Checks whether a name is of the kind that its accounts have, also if none is listed now. */
   boolean hasAccountsLike(String name);
 

@@ -15,6 +15,7 @@ import io.groundwork.controller.lab.Groundwork;
 import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.NumberedRows;
 import io.groundwork.controller.lab.OnLab;
+import io.groundwork.controller.lab.ReleasedVersion;
 import io.groundwork.controller.lab.RunningCommand;
 import io.groundwork.controller.lab.Suite;
 import io.groundwork.controller.lab.UnderLoad;
@@ -24,9 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -134,6 +137,70 @@ class ConnectIT {
     assertThat(lab.asRoot("node2", "find /etc -name host.pem")).isEmpty();
 
     changeAndBreak(zipped(fileConnector()));
+  }
+
+  @Test
+  void aSourceAndASinkStartOverOnceInstallHasGrantedTheAcl() throws Exception {
+    inventory.set(
+        "/components/security", "{encryption: required, authority: " + folder + "/authority}");
+    ReleasedVersion.V1_6_0.run("install", "-i", inventory.write().toString()).expectExit(0);
+    rows.awaitFirstRow(1);
+
+    assertThat(resetOffsets("file", "--yes").expectExit(3).text())
+        .contains("were not reset", "grants that ACL");
+    rows.awaitAll();
+    rows.awaitFirstRow(1);
+
+    run(inventory, "install").expectExit(0);
+
+    assertThat(resetOffsets("file", "--dry-run").expectExit(2).text())
+        .contains("consumer group connect-file", "shop.public.rows");
+    resetOffsets("file").expectExit(5);
+    resetOffsets("file", "--yes").expectExit(0);
+    rows.awaitFirstRow(2);
+
+    killAResetOfTheSourceAfterItsStop();
+    resetOffsets("shop", "--yes").expectExit(0);
+    rows.awaitFirstRow(3);
+
+    inventory.set(SETTINGS + "/connectors/file/state", "paused");
+    run(inventory, "install").expectExit(0);
+    assertThat(resetOffsets("file", "--yes", "--output", "json").expectExit(0).text())
+        .contains("connector paused");
+    rows.awaitFirstRow(3);
+    inventory.set(SETTINGS + "/connectors/file/state", "running");
+    run(inventory, "install").expectExit(0);
+    rows.awaitFirstRow(5);
+    rows.awaitAll();
+  }
+
+  private CommandOutput resetOffsets(String connector, String... options) {
+    List<String> command = new ArrayList<>(List.of("restart", "--connector", connector));
+    command.addAll(List.of("--reset-offsets", "-i", inventory.write().toString()));
+    command.addAll(List.of(options));
+    CommandOutput output = Groundwork.run(command.toArray(String[]::new));
+    System.out.println(output);
+    return output;
+  }
+
+  private void killAResetOfTheSourceAfterItsStop() throws InterruptedException {
+    String file = inventory.write().toString();
+    RunningCommand killed =
+        Groundwork.start(
+            "restart",
+            "--connector",
+            "shop",
+            "--reset-offsets",
+            "--yes",
+            "-i",
+            file,
+            "--output",
+            "json");
+    killed.awaitOutput(Pattern.compile("connector set to stopped"));
+    killed.kill();
+    killed.await(Duration.ofSeconds(10));
+    assertThat(run(inventory, "status").expectExit(3).text())
+        .contains("the inventory says running");
   }
 
   private CommandOutput install() throws InterruptedException {

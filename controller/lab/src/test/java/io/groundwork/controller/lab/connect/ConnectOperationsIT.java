@@ -46,6 +46,12 @@ class ConnectOperationsIT {
     assertThat(run(inventory, "status").expectExit(3).text()).contains("1 of 2 running");
     run(inventory, "start").expectExit(0);
 
+    assertThat(
+            run(inventory, "restart", "--connector", "lines", "--reset-offsets", "--yes")
+                .expectExit(0)
+                .text())
+        .contains("lines has no offsets");
+
     int known = UnitHistory.of(lab, UNIT, WORKERS).size();
     run(inventory, "restart", "--only", "kafka-connect").expectExit(0);
     List<UnitHistory.UnitChange> changes = UnitHistory.of(lab, UNIT, WORKERS);

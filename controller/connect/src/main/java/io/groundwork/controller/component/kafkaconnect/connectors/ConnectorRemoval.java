@@ -39,7 +39,10 @@ public record ConnectorRemoval(Workers workers, String name) {
           case "source" -> "Connect's topic of offsets";
           default -> "Kafka";
         };
-    lines.add("its offsets, in " + place + "; a new connector of this name continues there");
+    lines.add(
+        "its offsets, in "
+            + place
+            + "; a new connector of this name continues there, unless it is restarted with --reset-offsets");
     lines.add("the topics that it has read or written, with their messages");
     if (UnlistedConnectors.hasAccount(name, state)) {
       lines.add(

@@ -30,6 +30,8 @@ public final class ConnectorCluster implements NodeQueries {
   public final PlanContextBuilder hosts = PlanContextBuilder.kafka4();
   public final Map<String, ConnectorState> present = new TreeMap<>();
   public final List<NodeQuery<?>> queries = new CopyOnWriteArrayList<>();
+  public final List<ConnectAnswer.Position> offsets = new CopyOnWriteArrayList<>();
+  public boolean keepsOffsets;
   public Answer verdict = new ConnectAnswer.Validation(List.of(), List.of());
   public Answer awaited = new Answer.Text("running, 1 of 1 task running");
 
@@ -102,6 +104,10 @@ public final class ConnectorCluster implements NodeQueries {
       return verdict;
     } else if (query instanceof ConnectQuery.Await) {
       return awaited;
+    } else if (query instanceof ConnectQuery.Offsets) {
+      return new ConnectAnswer.Offsets(List.copyOf(offsets));
+    } else if (query instanceof ConnectQuery.DeleteOffsets && !keepsOffsets) {
+      offsets.clear();
     } else if (query instanceof ConnectQuery.Delete delete) {
       present.remove(delete.name());
     }

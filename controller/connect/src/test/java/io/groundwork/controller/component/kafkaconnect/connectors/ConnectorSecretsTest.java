@@ -149,6 +149,18 @@ class ConnectorSecretsTest {
   }
 
   @Test
+  void aSinkMayDeleteItsOwnGroupSoThatItsOffsetsCanBeReset(@TempDir Path folder) {
+    cluster.hosts.set(
+        "/components/kafka-connect/connectors/file",
+        "{class: FileStreamSink, properties: {topics: rows, consumer.override.group.id: own}}");
+    cluster.encrypt(folder);
+
+    assertThat(cluster.hosts.resource(KafkaAccounts.class, "kafka", "node1").rights())
+        .filteredOn(right -> right.contains("DELETE group"))
+        .containsExactly("connect-file may DELETE group own");
+  }
+
+  @Test
   void inAnEncryptedClusterAConnectorHasItsOwnAccount(@TempDir Path folder) throws IOException {
     cluster.encrypt(folder);
     cluster.hosts.set(SHOP + "/topics", "{shop.*: [create, write]}");

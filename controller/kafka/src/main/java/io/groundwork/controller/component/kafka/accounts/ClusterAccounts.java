@@ -12,6 +12,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
+import io.groundwork.controller.component.kafka.cluster.KafkaClientComponent;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.security.AnonymousRights;
@@ -34,10 +35,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The users and ACLs of a cluster, as its inventory lists them. */
 public final class ClusterAccounts {
+  private static final Function<Inventory, Set<String>> GROUP_OWNERS = ClusterAccounts::groupOwners;
   private static final String ALL = "ALL";
   private static final String ANY = "*";
   private static final int DIGEST_LENGTH = 16;
@@ -141,6 +145,7 @@ public final class ClusterAccounts {
             subjects.put(user.principal(name), subjectDigest(name, user));
           }
           acls.addAll(acls(user.principal(name), user));
+          acls.addAll(groupDeletion(inventory, name, user));
         });
     acls.addAll(ofAnonymous(planContext));
     return new KafkaAccounts(
@@ -187,7 +192,9 @@ public final class ClusterAccounts {
         .flatMap(users -> ServiceAccounts.with(users, inventory).entrySet().stream())
         .forEach(user -> {
           String principal = user.getValue().principal(user.getKey());
-          acls.put(principal, acls(principal, user.getValue()));
+          List<KafkaAcl> own = new ArrayList<>(acls(principal, user.getValue()));
+          own.addAll(groupDeletion(inventory, user.getKey(), user.getValue()));
+          acls.put(principal, own);
         });
     if (AnonymousRights.of(inventory) == AnonymousRights.LISTED) {
       acls.put(AnonymousSettings.USER, ofAnonymous(planContext));
@@ -224,6 +231,18 @@ public final class ClusterAccounts {
     }
     user.cluster().forEach(right -> acls.add(onCluster(name, right.name())));
     return acls;
+  }
+
+  private static List<KafkaAcl> groupDeletion(Inventory inventory, String name, UserSettings user) {
+    return inventory.once(GROUP_OWNERS).contains(name)
+        ? user.groups().stream().map(group -> new KafkaAcl(name, "DELETE", "GROUP", group)).toList()
+        : List.of();
+  }
+
+  private static Set<String> groupOwners(Inventory inventory) {
+    return KafkaClientComponent.all(inventory).stream()
+        .flatMap(each -> each.groupOwners(inventory).stream())
+        .collect(Collectors.toSet());
   }
 
   private static KafkaAcl onCluster(String name, String operation) {
