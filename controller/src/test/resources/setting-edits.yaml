@@ -49,6 +49,7 @@ clusters:
         components/kafka-connect/download: hosts
         components/kafka-connect/plugins/files/download: hosts
         components/metrics/jmx_agent/download: hosts
+        components/metrics/rules: FOLDER/rules.yaml
         components/node-exporter/download: hosts
       - {components/jdk/archive: /new/jdk.tar.gz, components/jdk/sha256: DIGEST}
       - {components/jdk/package: openjdk-17-jre-headless, components/jdk/archive: null}

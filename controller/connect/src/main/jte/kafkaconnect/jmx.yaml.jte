@@ -2,6 +2,9 @@
 # Written by Groundwork; its next run undoes what is changed here.
 # Metrics of ${agent.service()} for Prometheus. Only these are read: each task has hundreds of MBeans.
 lowercaseOutputName: true
+@if(agent.own().lowercaseLabels())
+lowercaseOutputLabelNames: true
+@endif
 includeObjectNames:
   - "kafka.connect:type=connect-worker-metrics,*"
   - "kafka.connect:type=connect-worker-rebalance-metrics"
@@ -11,6 +14,9 @@ includeObjectNames:
   - "kafka.connect:type=task-error-metrics,*"
   - "kafka.connect.mirror:type=MirrorSourceConnector,*"
   - "kafka.consumer:type=consumer-metrics,*"
+@for(String name : agent.own().objectNames())
+${"  - " + name}
+@endfor
 rules:
   - pattern: 'kafka.connect<type=connect-worker-metrics><>(connector|task)-count'
     name: kafka_connect_worker_$1s
@@ -37,3 +43,6 @@ rules:
   - pattern: 'kafka.consumer<type=consumer-metrics, client-id="?([\w-]+)->_here\|mirror-[\w-]+-messages-(\d+)\|replication-consumer"?><>response-rate'
     name: kafka_mirror_source_responses_per_second
     labels: {mirror: "$1", task: "$2"}
+@for(String rule : agent.own().rules())
+${"  - " + rule}
+@endfor

@@ -16,15 +16,14 @@ import java.net.URL;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Answers queries that need only a socket. */
 final class SocketQueries {
   /** A reply to srvr has about a dozen lines. A longer text is not such a reply. */
   private static final int LONGEST = 64 << 10;
-
-  /** Bytes of metrics that are read at most; a machine with many disks has some 200 KiB. */
-  private static final int MOST_METRICS = 4 << 20;
 
   static Answer connect(NodeQuery.Connect query) {
     try (Socket socket = new Socket()) {
@@ -68,18 +67,41 @@ final class SocketQueries {
         "/metrics",
         query.timeoutMillis(),
         http -> {
-          boolean isOk = http.getResponseCode() == HttpURLConnection.HTTP_OK;
-          String metrics = isOk ? readAll(http.getInputStream(), deadline, MOST_METRICS) : "";
-          String missing =
-              "%s:%d/metrics has no %s: %s"
-                  .formatted(query.host(), query.port(), query.name(), http.getHeaderField(0));
-          return metrics
-              .lines()
-              .filter(line -> line.matches(Pattern.quote(query.name()) + "[ {].*"))
-              .findFirst()
-              .<Answer>map(Answer.Text::new)
-              .orElse(new Answer.Failure(missing, false));
+          String cause = "";
+          if (http.getResponseCode() == HttpURLConnection.HTTP_OK) {
+            String line = findMetric(http.getInputStream(), query.name(), deadline);
+            if (line != null) {
+              return new Answer.Text(line);
+            }
+          } else if (http.getErrorStream() != null) {
+            // The JMX agent names there what it cannot serve.
+            String page = readAll(http.getErrorStream(), deadline, LONGEST);
+            cause = page.replaceFirst("(?s)([^\\r\\n]{0,300}).*", ": $1");
+          }
+          return new Answer.Failure(
+              "%s:%d/metrics has no %s: %s%s"
+                  .formatted(
+                      query.host(), query.port(), query.name(), http.getHeaderField(0), cause),
+              false);
         });
+  }
+
+  /** Reads piece by piece, because a user's own rules can yield many megabytes. */
+  private static @Nullable String findMetric(InputStream in, String name, long deadline)
+      throws IOException {
+    Pattern wanted = Pattern.compile("(?m)^(" + Pattern.quote(name) + "[ {].*)\\R");
+    String text = "";
+    String piece;
+    do {
+      piece = readAll(in, deadline, LONGEST);
+      int begun = Math.max(text.lastIndexOf('\n') + 1, text.length() - LONGEST);
+      text = text.substring(begun) + (piece.isEmpty() ? "\n" : piece);
+      Matcher line = wanted.matcher(text);
+      if (line.find()) {
+        return line.group(1);
+      }
+    } while (!piece.isEmpty());
+    return null;
   }
 
   static Answer status(NodeQuery.HttpStatus query) {

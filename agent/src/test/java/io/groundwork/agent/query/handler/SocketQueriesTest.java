@@ -69,6 +69,35 @@ class SocketQueriesTest {
     }
   }
 
+  private Answer metricUp(String reply) throws Exception {
+    try (ServerSocket server = listen()) {
+      Thread answering = new Thread(() -> answerWith(server, reply));
+      answering.start();
+      Answer answer =
+          queryHandler.answer(
+              new NodeQuery.Metric("127.0.0.1", server.getLocalPort(), "up", 30_000));
+      answering.join();
+      return answer;
+    }
+  }
+
+  @Test
+  void aMetricIsFoundBehindMegabytesOfOthers() throws Exception {
+    assertThat(
+            metricUp(
+                "HTTP/1.0 200 OK\r\n\r\n" + "not_up{a=\"b\"} 12345\n".repeat(250_000) + "up 17"))
+        .isEqualTo(new Answer.Text("up 17"));
+  }
+
+  @Test
+  void theCauseOfAFailedScrapeIsQuotedWithoutItsStackTrace() throws Exception {
+    assertThat(metricUp("HTTP/1.0 500 Error\r\n\r\nown: duplicate metric name\n\tat io.prometheus"))
+        .isInstanceOfSatisfying(
+            Answer.Failure.class,
+            failure ->
+                assertThat(failure.reason()).endsWith("500 Error: own: duplicate metric name"));
+  }
+
   @Test
   void oneMetricIsReadFromAPrometheusEndpoint() throws Exception {
     String metrics = "HTTP/1.0 200 OK\r\n\r\n# TYPE up gauge\nup_total 5\nup{a=\"b\"} 1\n";

@@ -50,6 +50,8 @@ class SettingEffectsTest {
     for (String file : List.of("client.properties", "first.keytab", "second.keytab")) {
       Files.writeString(folder.resolve(file), "# " + file);
     }
+    Files.writeString(
+        folder.resolve("rules.yaml"), "{includeObjectNames: ['a:b=c'], rules: [{pattern: a}]}");
     for (JsonNode each : new YAMLMapper().readTree(cases).get("clusters")) {
       Files.writeString(folder.resolve("unchanged.yaml"), each.get("inventory").toString());
       observe(each.get("inventory").toString(), each.get("edits"));

@@ -12,6 +12,7 @@ import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.report.Event.Finding;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -95,6 +96,22 @@ class RepairTest {
     assertThat(cluster.host("node1").running).isEmpty();
     assertThat(cluster.host("node1").files.get(Broker.PROPERTIES))
         .doesNotContain("num.io.threads=3");
+  }
+
+  @Test
+  void aBrokerStartsWithTheMetricRulesOfAnEarlierReleaseButNotWithoutAny() {
+    Map<String, String> metrics = Map.of("/components/metrics/jmx_agent", "{file: /srv/agent.jar}");
+    DamagedCluster cluster =
+        DamagedCluster.installed(new DamagedCluster.Shape(Mode.ZOOKEEPER, 3, 3, metrics));
+    String rules = "/etc/kafka/metrics.yaml";
+    cluster.expect(0, "stop");
+    cluster.host("node1").files.remove(rules);
+    assertThat(cluster.expect(3, "start").problems()).contains(rules + " differs");
+
+    cluster.host("node1").files.put(rules, "rules: []");
+    cluster.expect(0, "start");
+
+    assertThat(cluster.running(Broker.UNIT)).hasSize(3);
   }
 
   @ParameterizedTest

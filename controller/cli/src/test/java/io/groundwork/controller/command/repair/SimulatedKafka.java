@@ -264,6 +264,8 @@ final class SimulatedKafka {
               .distinct()
               .filter(each -> !host.list(each).isEmpty())
               .collect(Collectors.toMap(each -> each, host::list)));
+    } else if (query instanceof NodeQuery.Metric metric) {
+      return new Answer.Text(metric.name() + " 1");
     } else if (query instanceof NodeQuery.ReplicaEnds) {
       long end = messages(host.brokerId);
       return new HostAnswer.ReplicaEnds(

@@ -1,5 +1,6 @@
 package io.groundwork.controller.engine.review;
 
+import io.groundwork.agent.diagnosis.StartedFiles;
 import io.groundwork.agent.resource.Archive;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.JavaLink;
@@ -24,8 +25,19 @@ import java.util.stream.Stream;
 public final class ChangedFiles {
   private ChangedFiles() {}
 
-  static List<Event> findings(ClusterPlan plan) {
-    return changed(plan).map(item -> finding(item.host(), item)).toList();
+  static List<Event> findings(ClusterPlan plan, ChangingCommand command) {
+    return changed(plan)
+        .filter(item -> command != ChangingCommand.START || !hasOtherMetricRules(item))
+        .map(item -> finding(item.host(), item))
+        .toList();
+  }
+
+  /**
+   * A stopped service may start with the rules that it has, since install can replace them later.
+   */
+  private static boolean hasOtherMetricRules(Item item) {
+    return StartedFiles.isReloaded(item.resource().startupFile())
+        && item.drift().differences().stream().allMatch(each -> each.what().equals("content"));
   }
 
   /**

@@ -172,7 +172,7 @@ final class ReviewRounds {
                       .stream(),
                   new LostLogs(context, change).findings().stream())
               .toList();
-      case FILES -> ChangedFiles.findings(change.inventoryPlan());
+      case FILES -> ChangedFiles.findings(change.inventoryPlan(), command);
       case CHANGES ->
           Stream.<Event>concat(
                   new ComponentRecords(own).check(command, plan).stream(),

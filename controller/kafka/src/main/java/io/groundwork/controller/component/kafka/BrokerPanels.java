@@ -11,6 +11,16 @@ final class BrokerPanels {
           new Panel("Bytes in", "Bps", "rate(kafka_bytesin_total{$c}[5m])"),
           new Panel("Bytes out", "Bps", "rate(kafka_bytesout_total{$c}[5m])"),
           new Panel(
+              "Busiest topics: bytes in",
+              "Bps",
+              "topk(10, sum by (topic) (kafka_topic_bytesin_per_second{$c}))",
+              "{{topic}}"),
+          new Panel(
+              "Busiest users: bytes in (needs a quota)",
+              "Bps",
+              "topk(10, sum by (user) (kafka_user_produce_bytes_per_second{$c}))",
+              "{{user}}"),
+          new Panel(
               "Partitions that lack a replica",
               "short",
               "kafka_replicamanager_underreplicatedpartitions{$c}"),

@@ -15,14 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param jar the agent; its directory has the digest as its name, so that another jar restarts the
  *     service
  * @param service the name of the service, and of its directory below /etc
+ * @param own the rules that follow those of Groundwork
  */
-public record JmxAgent(ProgramFile jar, String service, int port) {
+public record JmxAgent(ProgramFile jar, String service, int port, OwnRules own) {
   private static final int SHORT = 12;
 
   /** Returns the agent for a service on a host; null if its metrics are not wanted. */
   public static @Nullable JmxAgent of(PlanContext planContext, Host host, String service) {
     MetricsEndpoint endpoint = MetricsEndpoint.of(host, service);
-    return endpoint == null ? null : new JmxAgent(jar(planContext, host), service, endpoint.port());
+    return endpoint == null
+        ? null
+        : new JmxAgent(
+            jar(planContext, host),
+            service,
+            endpoint.port(),
+            OwnRules.of(planContext.inventory(), host));
   }
 
   static ProgramFile jar(PlanContext planContext, Host host) {

@@ -13,6 +13,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PlanContext.ArchiveFile;
 import io.groundwork.controller.component.RequiredPort;
+import io.groundwork.controller.component.UsesLocalFiles;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.jdk.PluginJavaCheck;
 import io.groundwork.controller.component.metrics.MetricsSettings.AgentJar;
@@ -25,7 +26,9 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * installs the JMX agent; the services themselves start it.
  */
 @AutoService(Component.class)
-public final class MetricsComponent implements Component {
+public final class MetricsComponent implements UsesLocalFiles {
   private static final String NAME = MetricsEndpoint.NAME;
 
   @Override
@@ -59,6 +62,29 @@ public final class MetricsComponent implements Component {
         .map(endpoint -> endpoint.metrics().setting())
         .distinct()
         .forEach(key -> settings.check(host -> conflict(inventory, host, key), key));
+    for (Host host : inventory.with(NAME)) {
+      OwnRules.of(inventory, host).problems().forEach(each -> report(each, host, problems));
+    }
+  }
+
+  /** A repair or a look at the cluster must not depend on the file of rules. */
+  private static void report(Problem problem, Host host, Problems problems) {
+    String position = problem.line() == 0 ? "" : ":" + problem.line() + ":" + problem.column();
+    String message = problem.file() + position + ": " + problem.message();
+    String[] place = {"hosts", host.name(), NAME, "rules"};
+    if (problem.severity() == Problem.Severity.ERROR) {
+      problems.errorForInstall(message, problem.hint(), place);
+    } else {
+      problems.warning(message, problem.hint(), place);
+    }
+  }
+
+  @Override
+  public List<Path> localFiles(Inventory inventory) {
+    return inventory.with(NAME).stream()
+        .flatMap(host -> MetricsSettings.of(host).rulesFile(inventory).stream())
+        .distinct()
+        .toList();
   }
 
   private static @Nullable Violation conflict(Inventory inventory, Host host, String setting) {

@@ -1,11 +1,16 @@
 package io.groundwork.controller.component.metrics;
 
+import static io.groundwork.inventory.OnChange.Effect.NO_RESTART;
 import static io.groundwork.inventory.OnChange.Effect.RESTART;
 
 import io.groundwork.controller.component.DownloadPlace;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.OnChange;
 import io.groundwork.inventory.Setting;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of metrics in the inventory. */
@@ -18,6 +23,9 @@ public record MetricsSettings(
             of = {"kafka-controller", "kafka"},
             see = "docs/guides/monitoring.md#metrics-of-kafka-and-zookeeper")
         AgentJar jmxAgent,
+    @Setting(doc = "File with your own includeObjectNames and rules for the JMX agent.")
+        @OnChange(value = NO_RESTART, see = "docs/guides/monitoring.md#your-own-metrics")
+        @Nullable String rules,
     @Setting(doc = "Port for the metrics of a broker.", value = "7071")
         @OnChange(value = RESTART, of = "kafka", note = "A port in use: refused.")
         int kafkaPort,
@@ -34,6 +42,11 @@ public record MetricsSettings(
   /** Returns the settings of a host that has them. */
   public static MetricsSettings of(Host host) {
     return host.settings(MetricsEndpoint.NAME, MetricsSettings.class);
+  }
+
+  Optional<Path> rulesFile(Inventory inventory) {
+    Path folder = inventory.file().toAbsolutePath().resolveSibling("");
+    return Optional.ofNullable(rules).map(file -> LocalPaths.resolve(file, folder));
   }
 
   /** The jar of the agent. */

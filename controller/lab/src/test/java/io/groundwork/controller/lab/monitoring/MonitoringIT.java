@@ -122,7 +122,10 @@ class MonitoringIT {
       each.awaitData("min(up) == 1");
       assertThat(each.dashboardQueries()).isNotEmpty();
       for (String query : each.dashboardQueries()) {
-        each.awaitData(query);
+        // These need busy clients, which TrafficMetricsIT has.
+        if (!query.startsWith("topk")) {
+          each.awaitData(query);
+        }
       }
       // The lab's hosts also see the disks of this machine.
       each.awaitData("absent(ALERTS{alertname!='DiskAlmostFull'})");
