@@ -58,7 +58,7 @@ final class ConfigurationFields {
     return name.equalsIgnoreCase(meant)
         ? new Violation(path + " has no field " + name + ", so Kubernetes would ignore it", meant)
         : Violation.warning(
-            path + " has no field " + name + " in Kubernetes 1.34",
+            path + " has no field " + name + " in Kubernetes 1.37",
             meant != null ? meant : "remove it, unless your version has it");
   }
 }

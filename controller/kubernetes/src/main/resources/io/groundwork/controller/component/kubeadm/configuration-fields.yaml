@@ -1,4 +1,4 @@
-# The fields of KubeletConfiguration (v1beta1) and KubeProxyConfiguration (v1alpha1) in Kubernetes 1.34.
+# The fields of KubeletConfiguration (v1beta1) and KubeProxyConfiguration (v1alpha1) in Kubernetes 1.37.
 # Each has its fields, its possible values, or its type.
 kubelet:
   address: any
@@ -35,6 +35,7 @@ kubelet:
   cpuManagerReconcilePeriod: any
   crashLoopBackOff:
     maxContainerRestartPeriod: any
+  defaultPodSysctls: any
   enableContentionProfiling: boolean
   enableControllerAttachDetach: boolean
   enableDebugFlagsHandler: boolean
@@ -88,6 +89,7 @@ kubelet:
   maxParallelImagePulls: integer
   maxPods: integer
   memoryManagerPolicy: [None, Static]
+  memoryReservationPolicy: [None, TieredReservation]
   memorySwap:
     swapBehavior: [NoSwap, LimitedSwap, UnlimitedSwap]
   memoryThrottlingFactor: any
@@ -135,6 +137,7 @@ kubelet:
   systemReservedCgroup: any
   tlsCertFile: any
   tlsCipherSuites: any
+  tlsCurvePreferences: any
   tlsMinVersion: any
   tlsPrivateKeyFile: any
   topologyManagerPolicy: [none, best-effort, restricted, single-numa-node]

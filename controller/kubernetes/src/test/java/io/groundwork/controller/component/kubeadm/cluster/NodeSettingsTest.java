@@ -165,7 +165,7 @@ class NodeSettingsTest {
           """
           kubelet | {cgroupDriver: cgroupfs} | decided by Groundwork
           kubelet | {maxpods: 200} | no field maxpods, so Kubernetes would ignore it
-          kubelet | {maxPod: 200} | no field maxPod in Kubernetes 1.34
+          kubelet | {maxPod: 200} | no field maxPod in Kubernetes 1.37
           kubelet | {maxPods: many} | kubelet.maxPods cannot be "many"
           kubelet | {failSwapOn: never} | kubelet.failSwapOn cannot be
           kubelet | {memorySwap: LimitedSwap} | kubelet.memorySwap is not a map
@@ -192,6 +192,15 @@ class NodeSettingsTest {
     set(name, value);
     assertThat(cluster.validate("kubeadm").messagesWithPlace())
         .anyMatch(each -> each.contains(problem));
+  }
+
+  @Test
+  void theKubeletFieldsOfKubernetes137AreKnown() {
+    set(
+        "kubelet",
+        "{defaultPodSysctls: {net.ipv4.tcp_syncookies: '1'}, tlsCurvePreferences: [29],"
+            + " memoryReservationPolicy: TieredReservation}");
+    assertThat(cluster.validate("kubeadm").messagesWithPlace()).isEmpty();
   }
 
   @Test
