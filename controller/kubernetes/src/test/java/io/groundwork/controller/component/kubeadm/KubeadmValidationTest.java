@@ -232,8 +232,8 @@ class KubeadmValidationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2026-12, 1.37.4", "2027-06, 1.37.4", "2027-07, 1.38.4", "2028-07, 1.41.4"})
-  void theReleaseForNewClustersFollowsTheCalendar(YearMonth now, String release) {
+  @CsvSource({"2026-12, 1.37.4", "2027-10, 1.37.4", "2027-11, 1.39.4", "2028-07, 1.41.4"})
+  void newClustersGetTheTestedSeriesUntilItsFixesEnd(YearMonth now, String release) {
     assertThat(KubernetesMinorVersion.suggested(now)).isEqualTo(release);
   }
 }

@@ -49,6 +49,9 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
   /** The release for new clusters with control groups of version 1, as on a stock EL8. */
   public static final String SUGGESTED_FOR_CGROUP_1 = "1.34.13";
 
+  /** The newest series whose programs have run; docs/limits.md says how far. */
+  private static final String TESTED = "1.37";
+
   public static final String OLDEST_KERNEL = "3.10";
   public static final String OLDEST = "1." + KNOWN.get(0).minor();
   public static final String NEWEST = "1." + LAST.minor();
@@ -70,12 +73,15 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
   }
 
   /**
-   * Returns the release for new clusters: the oldest series from 1.37 on with four months of fixes
-   * left. By Kubernetes' schedule, it has long had its fourth patch.
+   * Returns the release for new clusters: the newest tested series while it gets fixes, and then
+   * the oldest with four months of fixes left. By Kubernetes' schedule, it has had its fourth
+   * patch.
    */
   public static String suggested(YearMonth now) {
-    long months = LAST.endOfLife().until(now.plusMonths(4), ChronoUnit.MONTHS);
-    return "1." + Math.max(37, LAST.minor() + Math.floorDiv(months + 3, 4)) + ".4";
+    KubernetesMinorVersion tested = known(Version.parse(TESTED));
+    long monthsOver = tested.endOfLife().until(now, ChronoUnit.MONTHS);
+    long later = monthsOver <= 0 ? 0 : Math.ceilDiv(monthsOver + 4, 4);
+    return "1." + (tested.minor() + later) + ".4";
   }
 
   public static String suggested() {
