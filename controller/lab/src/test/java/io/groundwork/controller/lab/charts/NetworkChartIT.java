@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,13 +56,13 @@ class NetworkChartIT {
 
     inventory.remove(CLUSTER + "/manifests/cni").set(CLUSTER + "/network", chart);
     inventory.setVerbatim(EXTRA, "{tag: '1.10', rate: 0.50, configData: {enabled: false}}");
-    assertThat(run(0, "install").text()).contains("pods reach each other and DNS");
+    assertThat(run(0, "install")).contains("pods reach each other and DNS");
     assertAll(
         () ->
             assertThat(values())
                 .contains("{\"configData\":{\"enabled\":false},\"rate\":0.5,\"tag\":\"1.10\"}"),
-        () -> assertThat(run(0, "install").text()).contains("Nothing to do"),
-        () -> assertThat(run(0, "status").text()).contains("Healthy"),
+        () -> assertThat(run(0, "install")).contains("Nothing to do"),
+        () -> assertThat(run(0, "status")).contains("Healthy"),
         this::theDomainIsInForceAndStays,
         this::aChangedTypeStops,
         () -> aMissingCloudControllerIsNamed(first),
@@ -103,7 +104,7 @@ class NetworkChartIT {
         .doesNotContain("cluster.local");
     inventory.remove(CLUSTER + "/dns_domain");
     try {
-      assertThat(run(3, "install").text()).contains("Set kubeadm.cluster.dns_domain: k8s.example.");
+      assertThat(run(3, "install")).contains("Set kubeadm.cluster.dns_domain: k8s.example.");
     } finally {
       inventory.set(CLUSTER + "/dns_domain", "k8s.example");
     }
@@ -111,7 +112,7 @@ class NetworkChartIT {
 
   private void aChangedTypeStops() {
     inventory.setVerbatim(EXTRA, "{tag: 1.10, gone: }");
-    assertThat(run(3, "install").text())
+    assertThat(run(3, "install"))
         .contains(
             "is the text \"1.10\", and would become the number 1.1", "extra.gone", "write null");
     assertThat(values()).contains("\"tag\":\"1.10\"");
@@ -135,12 +136,13 @@ class NetworkChartIT {
   }
 
   private void endsEarly(String cause) {
-    CommandOutput output = run(3, "install");
-    assertThat(output.text()).contains(cause, "move it into kubeadm.cluster.network");
-    assertThat(output.millis()).as("the gate's limit").isLessThan(Duration.ofMinutes(5).toMillis());
+    Instant limitOfGate = Instant.now().plus(Duration.ofMinutes(5));
+    assertThat(run(3, "install")).contains(cause, "move it into kubeadm.cluster.network");
+    assertThat(Instant.now()).isBefore(limitOfGate);
   }
 
-  private CommandOutput run(int exit, String... arguments) {
+  /** Returns the output as one line. */
+  private String run(int exit, String... arguments) {
     String[] all =
         Stream.concat(Stream.of(arguments), Stream.of("-i", inventory.write().toString()))
             .toArray(String[]::new);
@@ -151,7 +153,7 @@ class NetworkChartIT {
             + output.millis() / 1000
             + " s"
             + (exit == 0 ? "" : "\n" + output.text()));
-    return output;
+    return output.text().replaceAll("\\s+", " ");
   }
 
   private String values() {
