@@ -98,11 +98,27 @@ class RepairTest {
         .doesNotContain("num.io.threads=3");
   }
 
+  private static DamagedCluster withMetrics() {
+    Map<String, String> metrics = Map.of("/components/metrics/jmx_agent", "{file: /srv/agent.jar}");
+    return DamagedCluster.installed(new DamagedCluster.Shape(Mode.ZOOKEEPER, 3, 3, metrics));
+  }
+
+  @Test
+  void installReplacesRulesWithWhichNoBrokerServesMetrics() {
+    DamagedCluster cluster = withMetrics();
+    String rules = "/etc/kafka/metrics.yaml";
+    for (String host : cluster.running(Broker.UNIT)) {
+      cluster.host(host).files.merge(rules, "  - {type: COUNTER, value: -1}", String::concat);
+    }
+
+    cluster.expect(0, "install");
+
+    assertThat(cluster.host("node3").files.get(rules)).doesNotContain("value: -1");
+  }
+
   @Test
   void aBrokerStartsWithTheMetricRulesOfAnEarlierReleaseButNotWithoutAny() {
-    Map<String, String> metrics = Map.of("/components/metrics/jmx_agent", "{file: /srv/agent.jar}");
-    DamagedCluster cluster =
-        DamagedCluster.installed(new DamagedCluster.Shape(Mode.ZOOKEEPER, 3, 3, metrics));
+    DamagedCluster cluster = withMetrics();
     String rules = "/etc/kafka/metrics.yaml";
     cluster.expect(0, "stop");
     cluster.host("node1").files.remove(rules);

@@ -265,7 +265,12 @@ final class SimulatedKafka {
               .filter(each -> !host.list(each).isEmpty())
               .collect(Collectors.toMap(each -> each, host::list)));
     } else if (query instanceof NodeQuery.Metric metric) {
-      return new Answer.Text(metric.name() + " 1");
+      boolean fails =
+          metric.name().startsWith("kafka_")
+              && host.files.getOrDefault("/etc/kafka/metrics.yaml", "").contains("value: -1");
+      return fails
+          ? new Answer.Failure("counters cannot have a negative value", false)
+          : new Answer.Text(metric.name() + " 1");
     } else if (query instanceof NodeQuery.ReplicaEnds) {
       long end = messages(host.brokerId);
       return new HostAnswer.ReplicaEnds(
