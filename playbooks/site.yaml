@@ -19,3 +19,4 @@ plays:
   - {play: Kafka's console, component: kafka-console, hosts: all}
   - {play: Pulsar, component: pulsar, hosts: all}
   - {play: Your own playbooks, component: playbook, hosts: all}
+  - {play: Viewers, component: viewers, hosts: all}

@@ -82,6 +82,29 @@ public record Host(
     return new Host(name, address, roles, groups, strict, sudo, accept, settings);
   }
 
+  /** Returns the same host for a viewer, whose one key also opens the bastion. */
+  public Host asViewer(String user, String key) {
+    Ssh.Bastion jump = ssh.bastion;
+    Ssh login =
+        new Ssh(
+            ssh.config,
+            ssh.vagrant,
+            user,
+            ssh.address,
+            ssh.port,
+            key,
+            null,
+            null,
+            false,
+            ssh.hostKeys,
+            ssh.knownHosts,
+            ssh.connectTimeout,
+            jump == null
+                ? null
+                : new Ssh.Bastion(jump.address, jump.port, jump.user, key, null, null));
+    return new Host(name, address, roles, groups, login, new Sudo(null), accept, settings);
+  }
+
   /** Returns another machine, which is reached with the same keys and through the same bastion. */
   public Host at(
       String otherName,

@@ -37,7 +37,8 @@ public record Inventory(
     Set<String> reinstated,
     boolean keepsStages,
     boolean keepsDefaults,
-    @Nullable Path bundle) {
+    @Nullable Path bundle,
+    KeyAccess keys) {
 
   public Inventory {
     hosts = new HostMap(hosts);
@@ -51,7 +52,18 @@ public record Inventory(
       List<Secret> secrets,
       SecretPrograms programs,
       InventoryContent content) {
-    this(file, cluster, hosts, secrets, programs, content, Set.of(), false, false, null);
+    this(
+        file,
+        cluster,
+        hosts,
+        secrets,
+        programs,
+        content,
+        Set.of(),
+        false,
+        false,
+        null,
+        KeyAccess.ALL);
   }
 
   /** Creates an inventory that may not run programs. */
@@ -73,7 +85,8 @@ public record Inventory(
         reinstated,
         keepsStages,
         keepsDefaults,
-        bundle);
+        bundle,
+        keys);
   }
 
   /** Returns the inventory with the host of the same name replaced. */
@@ -90,7 +103,8 @@ public record Inventory(
         reinstated,
         keepsStages,
         keepsDefaults,
-        bundle);
+        bundle,
+        keys);
   }
 
   /** Returns the inventory with each host changed; this one if none differs. */
@@ -109,7 +123,8 @@ public record Inventory(
             reinstated,
             keepsStages,
             keepsDefaults,
-            bundle);
+            bundle,
+            keys);
   }
 
   /** Returns the inventory in which these users get their retired password back. */
@@ -124,13 +139,24 @@ public record Inventory(
         users,
         keepsStages,
         keepsDefaults,
-        bundle);
+        bundle,
+        keys);
   }
 
   /** Returns the inventory with {@link #keepsStages}. */
   public Inventory keepingStages() {
     return new Inventory(
-        file, cluster, hosts, secrets, programs, content, reinstated, true, keepsDefaults, bundle);
+        file,
+        cluster,
+        hosts,
+        secrets,
+        programs,
+        content,
+        reinstated,
+        true,
+        keepsDefaults,
+        bundle,
+        keys);
   }
 
   /** Returns the inventory with {@link #keepsDefaults}. */
@@ -147,7 +173,8 @@ public record Inventory(
             reinstated,
             keepsStages,
             true,
-            bundle);
+            bundle,
+            keys);
   }
 
   public Inventory withBundle(@Nullable Path folder) {
@@ -162,7 +189,25 @@ public record Inventory(
         reinstated,
         keepsStages,
         keepsDefaults,
-        dir);
+        dir,
+        keys);
+  }
+
+  public Inventory withKeys(KeyAccess other) {
+    return other == keys
+        ? this
+        : new Inventory(
+            file,
+            cluster,
+            hosts,
+            secrets,
+            programs,
+            content,
+            reinstated,
+            keepsStages,
+            keepsDefaults,
+            bundle,
+            other);
   }
 
   /** Returns the hosts that have a component, in the order of the file. */

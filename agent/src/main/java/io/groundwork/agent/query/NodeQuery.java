@@ -279,6 +279,9 @@ public sealed interface NodeQuery<A extends Answer>
   /** Reads the clock of the node. Returns milliseconds since the epoch. */
   record Clock(int timeoutMillis) implements OfHost<Answer.Numeric> {}
 
+  /** Returns three lines: the directories of this agent and of its probe, and its locale. */
+  record OwnPrograms(int timeoutMillis) implements OfHost<Answer.Text> {}
+
   /** Returns how many times longer work takes on this node for lack of processor time; mostly 1. */
   record Slowness(int timeoutMillis) implements OfHost<Answer.Numeric> {}
 

@@ -118,7 +118,9 @@ public sealed interface Resource
         Takeover,
         Takeover.Confirmed,
         Unit,
-        User {
+        User,
+        ViewerLogin,
+        ViewerLogin.Reverted {
 
   /** Returns the records that are resources. */
   static List<Class<?>> types() {

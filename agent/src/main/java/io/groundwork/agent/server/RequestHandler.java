@@ -13,12 +13,14 @@ import io.groundwork.agent.query.handler.QueryHandler;
 import io.groundwork.agent.resource.PlannedFiles;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Difference;
+import io.groundwork.agent.viewer.ViewerGuard;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import io.groundwork.agent.wire.SizeLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Executes the requests of the controller. */
 final class RequestHandler {
@@ -50,10 +52,14 @@ final class RequestHandler {
   }
 
   /** Executes a request. Errors are sent as its reply. */
-  void execute(Request request, ReplySink replies) throws IOException {
+  void execute(Request request, @Nullable ViewerGuard viewer, ReplySink replies)
+      throws IOException {
     Reply last;
     try {
-      last = answer(request, replies);
+      last =
+          viewer == null
+              ? answer(request, replies)
+              : viewer.answer(request, admitted -> answer(admitted, replies));
     } catch (IOException | RuntimeException | LinkageError e) {
       last = new Reply.Failed(ErrorMessages.describe(e), SystemError.of(e));
     }

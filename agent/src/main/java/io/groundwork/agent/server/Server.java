@@ -8,9 +8,11 @@ import io.groundwork.agent.node.SystemCommands;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.handler.QueryHandler;
 import io.groundwork.agent.server.RequestHandler.ReplySink;
+import io.groundwork.agent.viewer.ViewerGuard;
 import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
+import io.groundwork.agent.wire.ProtocolException;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one controller until its input ends. Each request runs in its own thread, so that the
@@ -31,6 +34,9 @@ public final class Server {
    */
   private static final long LAST_STEP_SECONDS = 120;
 
+  /** The requests of a viewer that run at once. Further ones wait. */
+  private static final int VIEWER_THREADS = 64;
+
   private final FrameReader<Request> reader;
   private final FrameWriter<Reply> writer;
   private final IncomingArchives incomingArchives;
@@ -40,8 +46,8 @@ public final class Server {
   private final RunHistory runHistory;
   private final RequestHandler requestHandler;
   private final Watchdog watchdog;
-  private final ExecutorService readExecutor =
-      Executors.newCachedThreadPool(new DaemonThreads("look"));
+  private final @Nullable ViewerGuard viewer;
+  private final ExecutorService readExecutor;
   private final ExecutorService applyExecutor =
       Executors.newCachedThreadPool(new DaemonThreads("settle"));
 
@@ -51,6 +57,24 @@ public final class Server {
       AgentDirectory agentDirectory,
       Machine machine,
       long silenceMillis) {
+    this(reader, writer, agentDirectory, machine, silenceMillis, null);
+  }
+
+  /**
+   * @param viewer guards the session of a viewer; null for an operator's
+   */
+  public Server(
+      FrameReader<Request> reader,
+      FrameWriter<Reply> writer,
+      AgentDirectory agentDirectory,
+      Machine machine,
+      long silenceMillis,
+      @Nullable ViewerGuard viewer) {
+    this.viewer = viewer;
+    this.readExecutor =
+        viewer == null
+            ? Executors.newCachedThreadPool(new DaemonThreads("look"))
+            : Executors.newFixedThreadPool(VIEWER_THREADS, new DaemonThreads("look"));
     this.reader = reader;
     this.writer = writer;
     this.downloader = new HostDownloader(agentDirectory.path());
@@ -89,12 +113,19 @@ public final class Server {
 
   private void take(Frame<Request> frame) throws IOException {
     if (frame instanceof Frame.Chunk<Request> chunk) {
+      if (viewer != null) {
+        throw new ProtocolException("a viewer may not upload");
+      }
       incomingArchives.chunk(frame.id(), chunk.bytes());
       return;
     }
     Request request = ((Frame.Control<Request>) frame).message();
     if (request instanceof Request.Heartbeat) {
       writer.send(frame.id(), new Reply.Alive());
+    } else if (request instanceof Request.StartProbe) {
+      readExecutor.execute(queryHandler::startProbe);
+    } else if (viewer != null) {
+      readExecutor.execute(new Task(frame.id(), request));
     } else if (request instanceof Request.TransferComplete) {
       incomingArchives.completeTransfer(frame.id());
     } else if (request instanceof Request.TransferFailed transferFailed) {
@@ -113,8 +144,6 @@ public final class Server {
       queryHandler.clientLog().sendTo(line -> writer.send(0, new Reply.ClientLog(line)));
     } else if (request instanceof Request.UseProxy use) {
       SystemCommands.useProxy(use.proxy().variables());
-    } else if (request instanceof Request.StartProbe) {
-      readExecutor.execute(queryHandler::startProbe);
     } else {
       ExecutorService lane = request instanceof Request.Apply ? applyExecutor : readExecutor;
       lane.execute(new Task(frame.id(), request));
@@ -173,7 +202,7 @@ public final class Server {
     @Override
     public void run() {
       try {
-        requestHandler.execute(request, this);
+        requestHandler.execute(request, viewer, this);
       } catch (IOException e) {
         // The controller is gone. The reading thread notices that too, and ends the agent.
         System.err.println("an answer could not be sent: " + e.getMessage());

@@ -53,6 +53,7 @@ public class GoldenCasesTest {
             !List.of(Takeover.class, Takeover.Confirmed.class, HandBack.class).contains(kind))
         .filter(
             kind -> kind.getNestHost() != FoundState.class) // FoundStateTest spans several runs.
+        .filter(kind -> kind.getNestHost() != ViewerLogin.class) // See ViewerLoginTest.
         .filter(kind -> kind != MetadataReplaced.class) // MetadataReplacedTest moves real files.
         .filter(kind -> kind.getNestHost() != RuntimeChange.class) // See RuntimeChangeTest.
         .flatMap(kind -> cases(name(kind)));

@@ -17,6 +17,7 @@ import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.QuotaQuery.Quota;
 import io.groundwork.agent.query.RetentionLimit;
 import io.groundwork.agent.query.UnservedReplica;
+import io.groundwork.agent.query.ViewerScope;
 import io.groundwork.agent.resource.Service.ServiceDisabled;
 import io.groundwork.agent.resource.Service.ServiceRestarted;
 import io.groundwork.agent.resource.Service.ServiceStopped;
@@ -176,6 +177,8 @@ class ResourceRulesTest {
             "/etc/kafka/server.properties",
             "cluster1",
             List.of()),
+        new ViewerLogin("2.0.0", Map.of("monitor", "ssh-ed25519 AAAA"), ViewerScope.NONE),
+        new ViewerLogin.Reverted(),
         new KafkaMetaPropertiesV0("/var/lib/kafka"),
         new KafkaVoter(
             3000,
@@ -383,6 +386,7 @@ class ResourceRulesTest {
     machine.put("/usr/lib/jvm/java-17/bin/java", "");
     machine.put("/var/lib/dpkg/info/openjdk-17-jre.list", "/usr/lib/jvm/java-17/bin\n");
     machine.former.install();
+    machine.upload("/opt/first", "jar");
     SegmentFiles.write(machine.at("/full/junk-0"), 0, 1);
     SegmentFiles.write(machine.at("/full/gone-0"), 0, 1);
     machine.put(new LogSegment("/full/junk-0", 0).file("timeindex"), "\0".repeat(24));

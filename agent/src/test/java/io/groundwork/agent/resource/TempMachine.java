@@ -25,6 +25,7 @@ import io.groundwork.agent.query.ProcessWork;
 import io.groundwork.agent.query.QuotaQuery;
 import io.groundwork.agent.query.TopicQuery;
 import io.groundwork.agent.resource.kubernetes.FakeKubernetes;
+import io.groundwork.agent.resource.viewers.ViewerAccount;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,6 +110,20 @@ public final class TempMachine implements CommandRunner {
     return root.resolve(path.substring(1));
   }
 
+  /** Where the agent and the probe are. */
+  String programs = "/opt/first";
+
+  /** What sudo says about a command. */
+  CommandResult sudo = new CommandResult(0, "");
+
+  /** Gives the machine sudo, and the programs of another operator or release. */
+  void upload(String directory, String jar) throws IOException {
+    programs = directory;
+    put(directory + "/agent/groundwork-agent.jar", jar);
+    put(directory + "/probe/groundwork-probe.jar", jar);
+    put("/etc/sudoers.d/README", "");
+  }
+
   final FakeConnect connect = new FakeConnect();
   final FakeMirrors mirrors = new FakeMirrors();
 
@@ -146,6 +161,9 @@ public final class TempMachine implements CommandRunner {
 
   private boolean signal(int pid, Signal signal) {
     commands.add("signal " + signal + " " + pid);
+    if (Files.exists(at(ViewerAccount.HOME))) {
+      return true;
+    }
     try {
       former.end();
       return true;
@@ -159,6 +177,9 @@ public final class TempMachine implements CommandRunner {
    * Kafka cluster that accepts every change.
    */
   private Answer change(NodeQuery<?> query) {
+    if (query instanceof NodeQuery.OwnPrograms) {
+      return new Answer.Text(programs + "/agent\n" + programs + "/probe\nC.UTF-8");
+    }
     if (query instanceof FormerProcesses.Query) {
       return former.processes();
     }
@@ -255,6 +276,9 @@ public final class TempMachine implements CommandRunner {
     if (argv.get(0).equals("sh") && argv.contains("helm")) {
       return kubernetes.run(argv);
     }
+    if (argv.contains("sudo")) {
+      return sudo;
+    }
     if (failsAtInitScript(argv)) {
       return new CommandResult(1, "update-rc.d: error: Default-Start contains no runlevels");
     }
@@ -269,6 +293,8 @@ public final class TempMachine implements CommandRunner {
           argv.get(1).equals("start") && former.starts(argv.get(argv.size() - 1))
               ? new CommandResult(0, "")
               : systemd.run(argv);
+
+      case "restorecon" -> new CommandResult(0, "");
       case "supervisorctl" -> former.supervisor.run(argv);
       case "sh" ->
           argv.get(1).equals(DataGuard.PROGRAM) || argv.get(1).endsWith("kubernetes-settings.sh")

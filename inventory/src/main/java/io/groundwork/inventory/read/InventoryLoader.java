@@ -182,7 +182,7 @@ public final class InventoryLoader {
     new HostChecks(located).check(hosts.values());
     return withoutUnwanted(
         new Inventory(
-            file, cluster, hosts, problems.secrets(), programs, new InventoryContent(top)));
+            file, cluster, hosts, problems.secrets(), programs, new InventoryContent(top, hosts)));
   }
 
   /** Takes out the components that are neither written nor the default of this inventory. */

@@ -1,5 +1,6 @@
 package io.groundwork.inventory.tree;
 
+import io.groundwork.inventory.Host;
 import io.groundwork.inventory.tree.YamlNode.YamlList;
 import io.groundwork.inventory.tree.YamlNode.YamlMap;
 import io.groundwork.inventory.tree.YamlNode.YamlScalar;
@@ -19,15 +20,22 @@ public final class InventoryContent {
 
   /** The content of an inventory that was not read from a file. */
   public static final InventoryContent NONE =
-      new InventoryContent(YamlMap.empty(SourceLocation.START));
+      new InventoryContent(YamlMap.empty(SourceLocation.START), Map.of());
 
   private final YamlMap top;
+  private final Map<String, Host> written;
 
   /**
    * @param top with its variables filled in, and with plain hosts that have their groups' settings
    */
-  public InventoryContent(YamlMap top) {
+  public InventoryContent(YamlMap top, Map<String, Host> written) {
     this.top = top;
+    this.written = written;
+  }
+
+  /** Returns a host with the settings of the file, whatever the run has made of them. */
+  public Host asWritten(Host host) {
+    return written.getOrDefault(host.name(), host);
   }
 
   /** Checks whether the cluster or a host has a block for the component, even an empty one. */

@@ -63,6 +63,7 @@ public final class QueryHandler implements AutoCloseable {
   private final PatientQueries patient = new PatientQueries(Slowness.MACHINE, this::dispatch);
   private final ClientLogRelay clientLog = new ClientLogRelay();
   private final UserCommand userCommand = new UserCommand();
+  private final Path probeDirectory;
   private final ProbeProcess probe;
   private final HostDownloader downloader;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
@@ -73,6 +74,7 @@ public final class QueryHandler implements AutoCloseable {
    * @param probe directory of the probe's program
    */
   public QueryHandler(Path probe, HostDownloader downloader) {
+    this.probeDirectory = probe;
     this.probe = new ProbeProcess(probe, clientLog);
     this.decompressing = new DecompressingProbes(probe, clientLog);
     this.downloader = downloader;
@@ -109,6 +111,7 @@ public final class QueryHandler implements AutoCloseable {
     on(NodeQuery.Guarded.class, q -> confirmation().state(q.guard()));
     on(NodeQuery.Confirm.class, q -> confirmation().confirm(q.guard()));
     on(NodeQuery.Clock.class, q -> new Answer.Numeric(System.currentTimeMillis()));
+    on(NodeQuery.OwnPrograms.class, q -> ownPrograms());
     on(NodeQuery.MainProcess.class, q -> mainProcess(q.unit()));
     on(NodeQuery.Names.class, q -> DirectoryListing.of(q.directories(), new LiveView()));
     on(NodeQuery.Classes.class, q -> ClassSearch.answer(q));
@@ -173,6 +176,12 @@ public final class QueryHandler implements AutoCloseable {
     return query instanceof MirrorQuery.Decompressing<?> reading
         ? decompressing.ask(query, reading.libraries())
         : probe.ask(query);
+  }
+
+  private Answer ownPrograms() {
+    String probe = MemoryUploads.locate(probeDirectory).toString();
+    String locale = System.getenv().getOrDefault("LC_ALL", "C.UTF-8");
+    return new Answer.Text(String.join("\n", System.getProperty("java.home"), probe, locale));
   }
 
   private static Confirmation confirmation() {

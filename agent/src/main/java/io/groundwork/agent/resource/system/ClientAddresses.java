@@ -32,9 +32,14 @@ public final class ClientAddresses {
     return isSingleHost(client) ? known.computeIfAbsent(client, this::lookUp) : List.of();
   }
 
+  /** Returns the command that resolves a client. */
+  public static List<String> lookUpOf(String name) {
+    return List.of("getent", "ahosts", name);
+  }
+
   private List<String> lookUp(String name) {
     return server
-        .ask(new NodeQuery.Output(List.of("getent", "ahosts", name), LOOKUP_MILLIS))
+        .ask(new NodeQuery.Output(lookUpOf(name), LOOKUP_MILLIS))
         .mapOrElse(Answer.Text::text, "")
         .lines()
         .map(line -> line.split("\\s", 2)[0])

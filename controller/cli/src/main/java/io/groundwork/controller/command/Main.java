@@ -1,8 +1,8 @@
 package io.groundwork.controller.command;
 
 import io.groundwork.agent.download.ProxyLogin;
-import io.groundwork.controller.command.execution.BuildVersion;
 import io.groundwork.controller.report.Terminal;
+import io.groundwork.controller.runtime.BuildVersion;
 
 /** The main class. For {@code --version} alone it loads no other classes. */
 public final class Main {

@@ -139,6 +139,14 @@ public interface Component {
     return LiveChecks.NONE;
   }
 
+  /**
+   * Adds what its part of {@code status} names in the questions to a host, so that a viewer may ask
+   * them, too. The addresses, ports, units and directories of {@link #requirements} are known.
+   *
+   * @param host has the component
+   */
+  default void showToViewers(PlanContext planContext, Host host, ViewerNames names) {}
+
   /** Returns the stages that depend on what the running services answer, for one run. */
   default LiveStages liveStages(RunControl run) {
     return LiveStages.NONE;

@@ -1,6 +1,7 @@
 package io.groundwork.controller.ssh;
 
 import io.groundwork.agent.query.handler.MemoryUploads;
+import io.groundwork.agent.resource.viewers.ViewerFiles;
 import io.groundwork.agent.store.RecordStore;
 import io.groundwork.controller.runtime.AgentRuntime.Bundle;
 import io.groundwork.controller.runtime.BundlePacker;
@@ -134,11 +135,12 @@ final class BootstrapScripts {
       n=0; for o in $(ls -t "$b/$1"); do
         n=$((n+1));
         if [ "$n" -gt 2 ] && [ "$o" "!=" "$2" ]; then
-          ls -l /proc/[0-9]*/exe /proc/[0-9]*/cwd 2>/dev/null | grep -q "/$o" || rm -rf "$b/$1/$o";
+          ls -l /proc/[0-9]*/exe /proc/[0-9]*/cwd @VIEWER 2>/dev/null | grep -q "/$o" || rm -rf "$b/$1/$o";
         fi;
       done;
       echo GROUNDWORK-DONE;
       """
+          .replace("@VIEWER", ViewerFiles.FOLDER)
           .replace("@HOME", HOME);
 
   private BootstrapScripts() {}

@@ -84,6 +84,9 @@ public final class SshConnector implements Connector {
   }
 
   private Session start(Host host, SshConnection connection) throws IOException {
+    if (ViewerSession.isViewer(host)) {
+      return ViewerSession.open(connection, startTimeout);
+    }
     AgentStarter agentStarter = new AgentStarter(connection, host, runtimes, events, startTimeout);
     AgentStarter.StartedAgent agent = agentStarter.run();
     Runnable uploadProbe = () -> agentStarter.uploadProbe(agent.runtime(), () -> connect(host));
@@ -117,7 +120,7 @@ public final class SshConnector implements Connector {
     } catch (SessionException e) {
       SshTarget current = host.ssh().vagrant() == null ? target : targets.refreshed(host);
       if (current.equals(target)) {
-        throw e;
+        throw ViewerSession.isViewer(host) ? ViewerSession.explained(e) : e;
       }
       return dialer.login(current, sshOptions);
     }

@@ -152,7 +152,10 @@ public final class RunScenario {
   }
 
   public HostStates run(Operation operation) {
-    RunInputs inputs = inputs();
+    return run(operation, inputs());
+  }
+
+  HostStates run(Operation operation, RunInputs inputs) {
     RunScope scope = RunScope.of(inputs.inventory(), inputs.components().keySet(), limit, only, 8);
     return new OperationRunner(inputs, isDryRun ? scope.asDryRun() : scope, cancellation)
         .run(operation);

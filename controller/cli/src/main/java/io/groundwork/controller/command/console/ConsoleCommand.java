@@ -3,6 +3,7 @@ package io.groundwork.controller.command.console;
 import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
+import io.groundwork.controller.command.execution.ViewerOption;
 import io.groundwork.controller.engine.RunContext;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -54,9 +56,11 @@ public final class ConsoleCommand implements Callable<Integer> {
       description = "Write the page to this file instead. Only an earlier page is overwritten.")
   private @Nullable String out;
 
+  @Mixin private ViewerOption viewer = new ViewerOption();
+
   @Override
   public Integer call() {
-    CommandExecution execution = new CommandExecution(options, CommandKind.CONSOLE);
+    CommandExecution execution = new CommandExecution(options, CommandKind.CONSOLE).looking(viewer);
     try {
       int listening = port();
       Path file = out == null ? null : file(out);

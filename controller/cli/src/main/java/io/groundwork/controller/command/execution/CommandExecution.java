@@ -1,5 +1,6 @@
 package io.groundwork.controller.command.execution;
 
+import io.groundwork.agent.resource.viewers.ViewerAccount;
 import io.groundwork.controller.command.bundle.BundleFolder.Mode;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
 import io.groundwork.controller.component.InventorySecrets;
@@ -21,6 +22,7 @@ import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.Terminal;
 import io.groundwork.controller.runtime.OfferedJdks;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.Masker;
 import io.groundwork.inventory.SecretPrograms;
 import java.lang.reflect.InvocationHandler;
@@ -45,6 +47,8 @@ public final class CommandExecution {
   private final RunInfo run;
   private final Cancellation cancellation = new Cancellation();
   private List<String> ignored = List.of();
+  private KeyAccess keys = KeyAccess.ALL;
+  private @Nullable Path viewerKey;
   private boolean isEndless;
   private @Nullable Path outputFile;
   private @Nullable OfferedJdks offeredJdks;
@@ -64,6 +68,13 @@ public final class CommandExecution {
   /** Says whether Ctrl-C is the ordinary end of the command, which needs no message. */
   public CommandExecution endless(boolean isEndless) {
     this.isEndless = isEndless;
+    return this;
+  }
+
+  /** Lets a command that only looks run without the CA's folder, or log in as a viewer. */
+  public CommandExecution looking(ViewerOption viewer) {
+    viewerKey = viewer.key;
+    keys = viewerKey == null ? KeyAccess.WITHOUT_AUTHORITY : KeyAccess.NONE;
     return this;
   }
 
@@ -148,9 +159,14 @@ public final class CommandExecution {
     ComponentRegistry componentRegistry = new ComponentRegistry();
     Inventory inventory =
         new InventoryValidation(report, componentRegistry, purpose())
+            .with(keys)
             .load(file(), programs(), false);
     if (inventory == null) {
       return report.finish(HostStates.of(0));
+    }
+    if (viewerKey != null) {
+      String key = ViewerOption.readable(viewerKey);
+      inventory = inventory.withHosts(host -> host.asViewer(ViewerAccount.NAME, key));
     }
     InventorySupportFiles.report(file(), report);
     return run(operation, inventory, componentRegistry, report);
@@ -159,7 +175,7 @@ public final class CommandExecution {
   private int run(
       Operation operation, Inventory read, ComponentRegistry componentRegistry, Report report) {
     Inventory inventory = read;
-    if (options.askSudoPassword) {
+    if (options.askSudoPassword && viewerKey == null) {
       inventory = SudoPasswordPrompt.ask(read);
       report.mask(InventorySecrets.mask(inventory));
     }
@@ -212,9 +228,11 @@ public final class CommandExecution {
         : Purpose.KEEP_CLUSTER;
   }
 
-  /** Users validate files that they do not trust. */
+  /** Users validate files that they do not trust, and a viewer has no access to a store. */
   private SecretPrograms programs() {
-    return commandKind == CommandKind.VALIDATE ? SecretPrograms.NONE : options.secretPrograms;
+    return commandKind == CommandKind.VALIDATE || keys == KeyAccess.NONE
+        ? SecretPrograms.NONE
+        : options.secretPrograms;
   }
 
   /** Users wait for a status, and a machine that is away must not delay the others. */

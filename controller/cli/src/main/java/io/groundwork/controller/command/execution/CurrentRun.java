@@ -3,6 +3,7 @@ package io.groundwork.controller.command.execution;
 import io.groundwork.controller.report.ReportFactory.CommandKind;
 import io.groundwork.controller.report.RunInfo;
 import io.groundwork.controller.report.RunLogWriter;
+import io.groundwork.controller.runtime.BuildVersion;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.groundwork.controller.command.execution;
 
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Report;
+import io.groundwork.controller.runtime.BuildVersion;
 import io.groundwork.inventory.TextFile;
 import io.groundwork.inventory.read.InventoryFiles;
 import io.groundwork.inventory.tree.InputLimit;

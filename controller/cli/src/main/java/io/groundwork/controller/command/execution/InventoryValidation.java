@@ -10,6 +10,7 @@ import io.groundwork.controller.report.Report;
 import io.groundwork.controller.report.RunEvent;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.SecretPrograms;
@@ -26,6 +27,7 @@ final class InventoryValidation {
   private final ComponentRegistry componentRegistry;
   private final Purpose purpose;
   private List<String> ignored = List.of();
+  private KeyAccess keys = KeyAccess.ALL;
 
   InventoryValidation(Report report, ComponentRegistry componentRegistry, Purpose purpose) {
     this.purpose = purpose;
@@ -36,6 +38,11 @@ final class InventoryValidation {
   /** Leaves out what components report about the setting whose place ends with these keys. */
   InventoryValidation ignoring(List<String> keys) {
     ignored = keys;
+    return this;
+  }
+
+  InventoryValidation with(KeyAccess access) {
+    keys = access;
     return this;
   }
 
@@ -62,13 +69,14 @@ final class InventoryValidation {
     for (Problem problem : result.problems()) {
       report.add(new Event.ProblemFound(problem));
     }
-    return result.hasErrors() ? null : result.inventory();
+    return result.hasErrors() ? null : result.inventory().withKeys(keys);
   }
 
   private LoadResult read(Path file, SecretPrograms programs, List<ComponentSchema> schemas) {
-    LoadResult result = InventoryLoader.load(file, schemas, SecretSource.ofThisMachine(), programs);
+    LoadResult result = InventoryLoader.load(file, schemas, SecretSource.of(keys), programs);
     Inventory draft = result.draft();
     if (draft != null) {
+      draft = draft.withKeys(keys);
       report.mask(InventorySecrets.mask(draft));
       for (Component component : componentRegistry.components().values()) {
         component.validate(draft, new OfCommand(ignored, purpose, result.checks()));

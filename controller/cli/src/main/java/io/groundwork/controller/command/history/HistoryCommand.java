@@ -6,6 +6,7 @@ import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
+import io.groundwork.controller.command.execution.ViewerOption;
 import io.groundwork.controller.engine.HostExecutor;
 import io.groundwork.controller.engine.Operation;
 import io.groundwork.controller.engine.RunContext;
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -89,11 +91,17 @@ public final class HistoryCommand implements Callable<Integer> {
               + " with different results.")
   private List<String> compared = new ArrayList<>();
 
+  @Mixin private ViewerOption viewer = new ViewerOption();
+
   @Override
   public Integer call() {
     CommandExecution commandExecution = new CommandExecution(options, CommandKind.HISTORY);
+    if (viewer.isGiven() && !nodes) {
+      return commandExecution.refuse(
+          "--viewer is a login on the hosts, which only --nodes asks", "Add --nodes.");
+    }
     if (nodes && last >= 1) {
-      return commandExecution.run(new NodeHistoryOperation(last, cluster));
+      return commandExecution.looking(viewer).run(new NodeHistoryOperation(last, cluster));
     }
     return commandExecution.runLocally(compared.isEmpty() ? this::list : this::compare);
   }

@@ -4,6 +4,7 @@ import io.groundwork.controller.command.execution.CommandExecution;
 import io.groundwork.controller.command.execution.CurrentRun.ProcessStart;
 import io.groundwork.controller.command.execution.GlobalOptions;
 import io.groundwork.controller.command.execution.LocalDirectories;
+import io.groundwork.controller.command.execution.ViewerOption;
 import io.groundwork.controller.report.ExitCodes;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.MetricsFile;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -34,6 +36,7 @@ import picocli.CommandLine.ParentCommand;
       "  groundwork status -i hosts.yaml --watch",
       "  groundwork status -i hosts.yaml --plan",
       "  groundwork status -i hosts.yaml --metrics prod.prom",
+      "  groundwork status -i hosts.yaml --viewer ~/.ssh/monitor",
       "  groundwork status -i hosts.yaml --only kafka"
     })
 public final class StatusCommand implements Callable<Integer> {
@@ -58,8 +61,16 @@ public final class StatusCommand implements Callable<Integer> {
               + " textfile collector, the name must end in .prom.")
   private @Nullable Path metrics;
 
+  @Mixin private ViewerOption viewer = new ViewerOption();
+
   @Override
   public Integer call() throws InterruptedException {
+    if (plan && viewer.isGiven()) {
+      return new CommandExecution(options, CommandKind.STATUS)
+          .refuse(
+              "--plan compares files and secrets, which a viewer does not get",
+              "Leave out --plan or --viewer.");
+    }
     if (metrics != null) {
       try {
         MetricsFile.requireUsable(metrics);
@@ -72,17 +83,22 @@ public final class StatusCommand implements Callable<Integer> {
       operation = operation.withTable(options.inventory);
     }
     if (!watch) {
-      return new CommandExecution(options, CommandKind.STATUS).writing(metrics).run(operation);
+      return execution(CommandKind.STATUS).run(operation);
     }
     try (StatusWatch kept = new StatusWatch(operation, BETWEEN, SILENCE)) {
       return repeat(kept);
     }
   }
 
+  private CommandExecution execution(CommandKind kind) {
+    CommandExecution execution = new CommandExecution(options, kind).writing(metrics);
+    return plan ? execution : execution.looking(viewer);
+  }
+
   private int repeat(StatusWatch operation) throws InterruptedException {
     while (true) {
-      CommandExecution look = new CommandExecution(options, CommandKind.WATCH).endless(true);
-      int exit = look.writing(metrics).run(operation);
+      CommandExecution look = execution(CommandKind.WATCH).endless(true);
+      int exit = look.run(operation);
       if (exit == ExitCodes.BAD_INPUT
           || exit == ExitCodes.INTERNAL_ERROR
           || Terminal.hasWriteError()) {

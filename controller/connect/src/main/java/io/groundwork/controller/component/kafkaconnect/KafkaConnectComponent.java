@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.controller.component.ClosedProcess;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
@@ -21,6 +22,7 @@ import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.UsesLocalFiles;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.kafka.KafkaTransitions;
 import io.groundwork.controller.component.kafka.cluster.Broker;
@@ -32,10 +34,12 @@ import io.groundwork.controller.component.kafkaconnect.cluster.ConnectSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.InstalledWorker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
 import io.groundwork.controller.component.kafkaconnect.cluster.WorkerRelease;
+import io.groundwork.controller.component.kafkaconnect.cluster.WorkerTopic;
 import io.groundwork.controller.component.kafkaconnect.cluster.Workers;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorUsage;
 import io.groundwork.controller.component.kafkaconnect.connectors.ConnectorValidation;
 import io.groundwork.controller.component.kafkaconnect.connectors.Connectors;
+import io.groundwork.controller.component.kafkaconnect.connectors.WaitingTasks;
 import io.groundwork.controller.component.kafkaconnect.connectors.WantedConnector;
 import io.groundwork.controller.component.kafkaconnect.mirrors.CopyStages;
 import io.groundwork.controller.component.kafkaconnect.mirrors.ListedMirror;
@@ -223,6 +227,20 @@ public final class KafkaConnectComponent
   @Override
   public LiveStages liveStages(RunControl run) {
     return new CopyStages(run);
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    Worker worker = Worker.of(planContext, host);
+    WaitingTasks.showTo(names);
+    names
+        .add(Part.LIBRARIES, worker.home() + "/libs")
+        .add(Part.CONFIG_TOPIC, WorkerTopic.CONFIGS.topic());
+    Stream.ofNullable(worker.endpoint().certificate())
+        .forEach(files -> names.add(Part.PEM, List.of(files.keyPath(), files.authorityPath())));
+    Workers.of(planContext).stream()
+        .flatMap(workers -> Mirror.all(planContext.inventory(), workers).stream())
+        .forEach(mirror -> names.mirror(mirror.route()));
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UsesLocalFiles;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.shared.check.PortCheck;
 import io.groundwork.controller.component.shared.installed.KeptAdmissions;
 import io.groundwork.controller.component.shared.service.KernelRepair;
@@ -245,6 +246,11 @@ public final class BaselineComponent
   @Override
   public Optional<RunSettings> runSettings(PlanContext hosts, Purpose purpose) {
     return KeptAdmissions.of(hosts, purpose);
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    ClockSource.COMMANDS.forEach(names::command);
   }
 
   @Override

@@ -13,13 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Asks chrony whether the clock of a host has a source. Clocks without one agree at first, and
  * drift apart later.
  */
 record ClockSource(Host host, NodeQueries nodeQueries) {
+  private static final List<String> SOURCES = List.of("chronyc", "-n", "sources");
+  private static final List<String> TRACKING = List.of("chronyc", "-n", "tracking");
+  private static final List<String> WAIT =
+      List.of("chronyc", "-n", "waitsync", "10", "0", "0", "1");
+  private static final List<String> KERNEL = List.of("timedatectl", "status");
+  static final List<List<String>> COMMANDS = List.of(SOURCES, TRACKING, WAIT, KERNEL);
+
   private static final int CHRONYC_MILLIS = 20_000;
   private static final int TIMEDATECTL_MILLIS = 1000;
 
@@ -39,12 +45,12 @@ record ClockSource(Host host, NodeQueries nodeQueries) {
       return List.of();
     }
     // chrony may need ten seconds from its start, and a busy host may have missed one question.
-    var _ = chronyc("waitsync", "10", "0", "0", "1");
+    var _ = chronyc(WAIT);
     return look();
   }
 
   private List<Finding> look() {
-    QueryResult<Answer.Text> sources = chronyc("sources");
+    QueryResult<Answer.Text> sources = chronyc(SOURCES);
     if (!sources.isAnswered()) {
       return List.of(
           Finding.error(
@@ -62,7 +68,7 @@ record ClockSource(Host host, NodeQueries nodeQueries) {
       }
       unused.add(source.group("name") + (answers ? " is not usable" : " gives no time"));
     }
-    if (chronyc("tracking").matches(tracking -> OWN_CLOCK.matcher(tracking.text()).find())) {
+    if (chronyc(TRACKING).matches(tracking -> OWN_CLOCK.matcher(tracking.text()).find())) {
       return List.of();
     }
     return List.of(
@@ -80,7 +86,7 @@ record ClockSource(Host host, NodeQueries nodeQueries) {
         || !facts.traits().container().isEmpty()) {
       return List.of();
     }
-    var query = new NodeQuery.Output(List.of("timedatectl", "status"), TIMEDATECTL_MILLIS);
+    var query = new NodeQuery.Output(KERNEL, TIMEDATECTL_MILLIS);
     // The line begins with 'NTP' in systemd 219, and later with 'System clock'.
     return nodeQueries
             .ask(host.name(), query)
@@ -100,8 +106,7 @@ record ClockSource(Host host, NodeQueries nodeQueries) {
     return errors().stream().map(error -> error.withLevel(Level.WARNING)).toList();
   }
 
-  private QueryResult<Answer.Text> chronyc(String... arguments) {
-    List<String> command = Stream.concat(Stream.of("chronyc", "-n"), Stream.of(arguments)).toList();
+  private QueryResult<Answer.Text> chronyc(List<String> command) {
     return nodeQueries.ask(host.name(), new NodeQuery.Output(command, CHRONYC_MILLIS));
   }
 }

@@ -4,9 +4,11 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.agent.resource.Exports;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.drift.Drift;
+import io.groundwork.agent.resource.system.ClientAddresses;
 import io.groundwork.controller.component.AccessControl;
 import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
@@ -22,6 +24,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Prerequisites;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.StorageProvider;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.nfs.NfsHosts.NfsKernelSupport;
 import io.groundwork.controller.component.nfs.NfsSettings.ExportSetting;
 import io.groundwork.inventory.ComponentSchema;
@@ -194,6 +197,17 @@ public final class NfsComponent implements StorageProvider, InstalledValues, Acc
   @Override
   public List<Admission> admissions(Host host) {
     return ExportAdmissions.of(host);
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    names.add(Part.UNIT, List.of(NfsHosts.UNIT, NfsVersions.MOUNTD_UNIT));
+    for (ExportSetting export : NfsHosts.exports(host)) {
+      export.clients().keySet().forEach(client -> names.command(ClientAddresses.lookUpOf(client)));
+      planContext.hostsWith(NfsHosts.NAME).stream()
+          .flatMap(client -> NfsRoute.to(planContext, client, host, export).stream())
+          .forEach(route -> names.add(Part.ADDRESS, route.serverAddress()));
+    }
   }
 
   @Override

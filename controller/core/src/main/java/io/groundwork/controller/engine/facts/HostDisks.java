@@ -75,13 +75,19 @@ public record HostDisks(RunContext context, PlanContext hosts) {
         .toList();
   }
 
-  private List<StatusLine> systemDisks(Host host, List<DataDiskUsage.Usage> data) {
+  /** Returns the places of a host's records, logs and temporary files. */
+  public static Set<String> systemPaths(Host host) {
     Set<String> paths = new LinkedHashSet<>(List.of("/etc", RecordStore.FOLDER));
     LogSettings.on(host).keySet().forEach(name -> paths.add(LogFile.directoryOf(host, name)));
     for (String parent :
         List.of("/var/log/", "/var/cache/", "/var/lib/", "/opt/groundwork-cache/")) {
       host.roles().forEach(role -> paths.add(parent + role));
     }
+    return paths;
+  }
+
+  private List<StatusLine> systemDisks(Host host, List<DataDiskUsage.Usage> data) {
+    Set<String> paths = systemPaths(host);
     paths.removeIf(hosts.facts(host)::isUnreadable);
     Set<String> mountPoints = new HashSet<>();
     data.stream()

@@ -47,6 +47,9 @@ import java.util.function.BiPredicate;
  * a question, its member is not hung.
  */
 public record HungMembers(RunContext context, PlanContext hosts) {
+  /** The marks of the log entries that explain a hung member. */
+  public static final List<String> ERRORS = List.of(" ERROR ", " FATAL ");
+
   private static final long IDLE_SECONDS = 60;
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
@@ -186,8 +189,7 @@ public record HungMembers(RunContext context, PlanContext hosts) {
 
   /** The last error often only announces the end, so the last one with an exception follows. */
   private String error(Suspect suspect, ProcessWork work) {
-    List<Entry> errors =
-        log(suspect, work, List.of(" ERROR ", " FATAL ")).optional().orElse(List.of());
+    List<Entry> errors = log(suspect, work, ERRORS).optional().orElse(List.of());
     if (errors.isEmpty()) {
       return withoutLoggedError(suspect, work);
     }

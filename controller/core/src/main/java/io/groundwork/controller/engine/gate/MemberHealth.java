@@ -5,6 +5,7 @@ import io.groundwork.agent.query.ProcessHealth.Crash;
 import io.groundwork.agent.query.ProcessHealth.LostLog;
 import io.groundwork.agent.query.ProcessHealth.Use;
 import io.groundwork.agent.query.QueryResult;
+import io.groundwork.agent.query.ViewerScope;
 import io.groundwork.controller.checklist.MemberChecklist;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveCheck;
@@ -188,7 +189,12 @@ public record MemberHealth(RunContext context, PlanContext hosts) {
             host.name(),
             MemberChecklist.CRASHED,
             seen,
-            cause.map(RecognizedCause::meaning).orElse("the journal shows no cause"),
+            cause
+                .map(RecognizedCause::meaning)
+                .orElse(
+                    crash.log().equals(ViewerScope.HIDDEN)
+                        ? "its cause is in the journal"
+                        : "the journal shows no cause"),
             next
                 + "For its log, run on the host: journalctl -r -u "
                 + unit

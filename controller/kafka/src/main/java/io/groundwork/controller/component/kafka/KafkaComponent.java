@@ -6,6 +6,7 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.agent.resource.DiskReserve;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.takeover.FormerMember;
@@ -33,6 +34,7 @@ import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.RecordKeeper.Planned;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.jdk.JavaVersionCheck;
 import io.groundwork.controller.component.kafka.accounts.AccountStages;
 import io.groundwork.controller.component.kafka.broker.BrokerEdits;
@@ -53,6 +55,7 @@ import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaSettings;
 import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.cluster.ProcessSteps;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
 import io.groundwork.controller.component.kafka.cluster.TopicDefaults;
@@ -69,7 +72,9 @@ import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
 import io.groundwork.controller.component.kafka.moves.CordonStages;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
+import io.groundwork.controller.component.kafka.partitions.LogCleaners;
 import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
+import io.groundwork.controller.component.kafka.tiered.RemoteLogHealth;
 import io.groundwork.controller.component.kafka.tools.FirstMessage;
 import io.groundwork.controller.component.kafka.topics.FullBroker;
 import io.groundwork.controller.component.kafka.topics.FullDisks;
@@ -78,6 +83,9 @@ import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;
 import io.groundwork.controller.component.security.PlainPasswords;
 import io.groundwork.controller.component.security.RetiredLogins;
+import io.groundwork.controller.component.shared.service.ProgramDirectory;
+import io.groundwork.controller.component.shared.service.StartedProperties;
+import io.groundwork.controller.component.shared.service.TarballService;
 import io.groundwork.controller.report.Issue;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
@@ -90,6 +98,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs Kafka brokers. Kafka 3 keeps its metadata in ZooKeeper, Kafka 4 with controllers. */
@@ -291,6 +300,28 @@ public final class KafkaComponent
   @Override
   public Optional<Issue> loweredEncryption(PlanContext planContext) {
     return KafkaOpenings.encryption(planContext);
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    Facts facts = planContext.facts(host);
+    for (NetworkListener each : NetworkListener.of(host, facts)) {
+      names
+          .endpoint(each.address(), each.port())
+          .endpoint(each.advertised(), each.advertisedPort());
+    }
+    KeptListeners.of(host).stream()
+        .flatMap(kept -> Stream.concat(kept.bound().stream(), kept.advertised().stream()))
+        .forEach(each -> names.endpoint(each.on(host.address()).host(), each.port()));
+    names
+        .add(Part.CHROOT, Broker.settings(host).zookeeperPath())
+        .add(Part.PATH, StartedProperties.requestAll(Broker.UNIT, Broker.PROPERTIES).path())
+        .add(
+            Part.LIBRARIES,
+            TarballService.home(ProgramDirectory.of(facts, Broker.NAME), "current") + "/libs")
+        .add(Part.EXCERPT, ProcessSteps.EXCERPTS)
+        .add(Part.PHRASE, RemoteLogHealth.PHRASES);
+    LogCleaners.showTo(names);
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.query.PortResults;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.agent.takeover.FormerMember;
 import io.groundwork.controller.component.ClosedProcess;
 import io.groundwork.controller.component.Component;
@@ -18,9 +19,11 @@ import io.groundwork.controller.component.MemberRecovery;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.Stage;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.ChangeSinceTakeover;
 import io.groundwork.controller.component.kafka.cluster.Controller;
+import io.groundwork.controller.component.kafka.cluster.ControllerListener;
 import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
@@ -158,6 +161,16 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
     return MigrationState.wanted(planContext.inventory()).hasControllers()
         ? new KafkaLiveChecks(planContext, Controllers.NAME)
         : LiveChecks.NONE;
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    names.add(Part.EXCERPT, ProcessSteps.EXCERPTS);
+    ControllerListener kept = Controllers.keptListener(host);
+    if (kept != null) {
+      List.of(kept.bound(), kept.advertised())
+          .forEach(each -> names.endpoint(each.on(host.address()).host(), each.port()));
+    }
   }
 
   @Override

@@ -5,8 +5,10 @@ import io.groundwork.controller.local.SecretsInGit;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.LocalPaths;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,9 +22,10 @@ import java.util.stream.Stream;
 
 /**
  * The folder on the operator's machine with the authority of a cluster, and the key of its users'
- * passwords.
+ * passwords. A run that writes no file of a service may lack it, and then plans with keys that are
+ * made up.
  */
-record AuthorityFolder(Path path) {
+record AuthorityFolder(Path path, KeyAccess keys) {
   private static final String CURRENT = "authority";
   private static final String PASSWORDS = "passwords.key";
   private static final String OWN_FILES =
@@ -47,7 +50,8 @@ record AuthorityFolder(Path path) {
                 configured == null ? cluster + "-authority" : configured,
                 inventory.file().toAbsolutePath().resolveSibling(""))
             .toAbsolutePath()
-            .normalize());
+            .normalize(),
+        inventory.keys());
   }
 
   private Path key(String name) {
@@ -61,6 +65,10 @@ record AuthorityFolder(Path path) {
   /** Checks whether the folder contains an authority, or a part of one. */
   boolean exists() {
     return has(CURRENT);
+  }
+
+  boolean isMadeUp() {
+    return keys == KeyAccess.NONE || (keys != KeyAccess.ALL && !exists() && !hasFormer());
   }
 
   /** Checks whether it contains an authority that is being replaced. */
@@ -78,6 +86,9 @@ record AuthorityFolder(Path path) {
    * @throws InvalidInputException if they are missing or damaged
    */
   Authorities authorities() {
+    if (isMadeUp()) {
+      return MadeUp.KEYS.authorities();
+    }
     if (!exists() && hasFormer()) {
       throw new InvalidInputException(
           "certificate authority",
@@ -94,6 +105,9 @@ record AuthorityFolder(Path path) {
    * @throws InvalidInputException if it is missing
    */
   UserPasswords passwords() {
+    if (isMadeUp()) {
+      return MadeUp.KEYS.passwords();
+    }
     return read(() -> new UserPasswords(Files.readString(path.resolve(PASSWORDS))));
   }
 
@@ -191,7 +205,7 @@ record AuthorityFolder(Path path) {
     }
   }
 
-  private List<Path> keys() {
+  private List<Path> keyFiles() {
     return List.of(key(CURRENT), key(FORMER), path.resolve(PASSWORDS));
   }
 
@@ -206,7 +220,7 @@ record AuthorityFolder(Path path) {
           path,
           isOwn
               ? SecretsInGit.EVERYTHING
-              : keys().stream().map(each -> "/" + each.getFileName()).toList());
+              : keyFiles().stream().map(each -> "/" + each.getFileName()).toList());
     } catch (IOException e) {
       throw new InvalidInputException(
           "certificate authority",
@@ -217,12 +231,27 @@ record AuthorityFolder(Path path) {
 
   /** Warns of the keys that git tracks, or would add. */
   List<Finding> gitWarnings() {
-    return SecretsInGit.warnings(keys());
+    return SecretsInGit.warnings(keyFiles());
   }
 
   private static void write(Path file, String text) throws IOException {
     Files.createFile(
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.TRUNCATE_EXISTING);
+  }
+
+  /** Keys that no host has, and that end with the process. */
+  private record MadeUp(Authorities authorities, UserPasswords passwords) {
+    static final MadeUp KEYS = create();
+
+    private static MadeUp create() {
+      try {
+        return new MadeUp(
+            new Authorities(CertificateAuthority.create("made-up", Instant.now()), null),
+            UserPasswords.create());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 }

@@ -150,6 +150,11 @@ public final class Credentials {
     return users(inventory).containsKey(name);
   }
 
+  /** Checks whether the computed passwords are made up, because the run lacks their key. */
+  public static boolean areMadeUp(Inventory inventory) {
+    return AuthorityFolder.of(inventory).isMadeUp();
+  }
+
   /** Checks whether the cluster has the user's login already, and this machine can write it. */
   public boolean isUsable(String name, UserSettings account) {
     if (account.login().isOutside() || !AuthorityFolder.of(inventory).exists()) {

@@ -21,6 +21,7 @@ import io.groundwork.controller.component.shared.setting.SettingProblems.Violati
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.Secret;
 import java.nio.file.Files;
@@ -61,6 +62,9 @@ public final class GivenCertificates {
 
   private final Path folder;
 
+  /** A viewer lacks the folder, and writes no file. */
+  private final boolean isWithheld;
+
   /** By host. Each file is read once, so that a renewal during a run cannot mix two states. */
   private final Map<String, Issued> issued = new HashMap<>();
 
@@ -78,7 +82,12 @@ public final class GivenCertificates {
   private record Trusted(List<X509Certificate> certificates, String pem) {}
 
   GivenCertificates(Path folder) {
+    this(folder, false);
+  }
+
+  private GivenCertificates(Path folder, boolean isWithheld) {
     this.folder = folder;
+    this.isWithheld = isWithheld;
   }
 
   /** Returns the certificates of an inventory; empty if Groundwork issues them. */
@@ -94,7 +103,8 @@ public final class GivenCertificates {
             new GivenCertificates(
                 LocalPaths.resolve(setting, inventory.file().toAbsolutePath().resolveSibling(""))
                     .toAbsolutePath()
-                    .normalize()));
+                    .normalize(),
+                inventory.keys() == KeyAccess.NONE));
   }
 
   private static @Nullable String setting(Host host) {
@@ -118,6 +128,9 @@ public final class GivenCertificates {
 
   /** Returns the files of a host. */
   public List<Resource> files(Host host, String group) {
+    if (isWithheld) {
+      return List.of();
+    }
     Issued own = require(host);
     String key = own.key().reveal();
     return List.of(
@@ -133,12 +146,12 @@ public final class GivenCertificates {
 
   /** Returns the SHA-256 of all certificates that a host shows, in hex. */
   public String fingerprint(Host host) {
-    return require(host).chain().fingerprint();
+    return isWithheld ? "" : require(host).chain().fingerprint();
   }
 
   /** Checks whether a certificate of a host that ends at this time must be renewed now. */
   boolean endsSoon(Host host, Instant end, Instant now) {
-    return require(host).chain().isNear(end, now);
+    return isWithheld ? HostCertificate.endsSoon(end, now) : require(host).chain().isNear(end, now);
   }
 
   /** Warns if clients that have the installed authority.crt would refuse a host's certificate. */
@@ -163,7 +176,7 @@ public final class GivenCertificates {
   /** Returns all certificates with which clients recognize the brokers, as PEM. */
   public String authority() {
     try {
-      return trusted().pem();
+      return isWithheld ? "" : trusted().pem();
     } catch (UnusableFileException e) {
       throw refusal(e);
     }

@@ -29,6 +29,7 @@ import io.groundwork.controller.report.StatusSample;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.LocalPaths;
 import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Secret;
@@ -124,6 +125,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     settings.check(host -> UserValidation.anonymous(inventory, host), "anonymous");
     settings.check(host -> UserValidation.mechanisms(inventory, host), "mechanisms");
     GivenCertificates.of(inventory)
+        .filter(_ -> inventory.keys() != KeyAccess.NONE)
         .ifPresent(given ->
             settings.check(host -> host.has(BROKER) ? given.check(host) : null, "certificates"));
     if (!reservesPorts(inventory)) {

@@ -7,6 +7,7 @@ import io.groundwork.controller.component.security.CertificateAuthority.Subject;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.controller.fixture.ReleasedSamples;
 import io.groundwork.controller.report.InvalidInputException;
+import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class ReleasedAuthorityTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
   private static final Path FOLDER = ReleasedSamples.path("authority");
 
-  private final Authorities authorities = new AuthorityFolder(FOLDER).authorities();
+  private final Authorities authorities = new AuthorityFolder(FOLDER, KeyAccess.ALL).authorities();
 
   @ParameterizedTest
   @CsvSource({
@@ -75,7 +76,7 @@ class ReleasedAuthorityTest {
   @Test
   void aFolderInANewerFormatIsNeitherReadNorWritten(@TempDir Path folder) throws IOException {
     Files.writeString(folder.resolve("format"), "2\n");
-    AuthorityFolder newer = new AuthorityFolder(folder);
+    AuthorityFolder newer = new AuthorityFolder(folder, KeyAccess.ALL);
 
     assertThatThrownBy(newer::authorities)
         .isInstanceOf(InvalidInputException.class)

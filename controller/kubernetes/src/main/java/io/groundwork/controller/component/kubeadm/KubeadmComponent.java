@@ -6,6 +6,7 @@ import io.groundwork.agent.data.Quorum;
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.PathState;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.agent.resource.KubeletUpgrade;
 import io.groundwork.agent.resource.KubernetesMember;
 import io.groundwork.agent.resource.Resource;
@@ -29,10 +30,12 @@ import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RecordKeeper;
 import io.groundwork.controller.component.Stage;
 import io.groundwork.controller.component.UsesLocalFiles;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterCertificates;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterPreflight;
 import io.groundwork.controller.component.kubeadm.cluster.ClusterUpgrade;
 import io.groundwork.controller.component.kubeadm.cluster.ControlPlaneServer;
+import io.groundwork.controller.component.kubeadm.cluster.Keepalived;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.cluster.NetworkHealth;
 import io.groundwork.controller.component.kubeadm.cluster.NodeDrain;
@@ -297,6 +300,14 @@ public final class KubeadmComponent
   @Override
   public List<Resource> keptByReset(PlanContext planContext, Host host) {
     return new ContainerdConfig(KubeNode.of(planContext, host)).keptByReset();
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    KubernetesCluster.of(planContext).ifPresent(cluster -> NetworkHealth.showTo(names, cluster));
+    Keepalived.of(planContext.inventory(), KubeNode.of(planContext, host))
+        .ifPresent(each -> names.command(each.holderCommand()));
+    names.add(Part.MANIFESTS, KubernetesCluster.manifests());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kuberneteskafka;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.controller.component.AccessControl;
 import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
@@ -17,6 +18,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.UnlistedPorts;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -163,6 +165,11 @@ public final class KubernetesKafkaComponent
         .ifPresent(service ->
             new ImageSupply(planContext, nodeQueries, findings)
                 .check(host, List.of(service.container().image()), NAME + ".image"));
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    names.add(Part.NAMESPACE, KubernetesKafka.settings(host).namespace());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kuberneteszookeeper;
 
 import com.google.auto.service.AutoService;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.Gate;
@@ -11,6 +12,7 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RebootHooks;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kubeadm.machine.ImageSupply;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
 import io.groundwork.controller.component.kubernetes.ClusterObjects;
@@ -83,6 +85,11 @@ public final class KubernetesZooKeeperComponent
         .ifPresent(service ->
             new ImageSupply(planContext, nodeQueries, findings)
                 .check(host, List.of(service.container().image()), NAME + ".image"));
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    names.add(Part.NAMESPACE, KubernetesZooKeeper.settings(host).namespace());
   }
 
   @Override

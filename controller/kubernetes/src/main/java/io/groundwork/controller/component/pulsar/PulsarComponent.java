@@ -3,6 +3,7 @@ package io.groundwork.controller.component.pulsar;
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.data.DataDirectory;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.agent.resource.HelmRelease;
 import io.groundwork.agent.resource.KubernetesNodeLabels;
 import io.groundwork.agent.resource.KubernetesObjects;
@@ -22,6 +23,7 @@ import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kubeadm.cluster.AppliedManifests;
 import io.groundwork.controller.component.kubeadm.cluster.KubernetesCluster;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -190,6 +192,11 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
             }
           }
         }));
+  }
+
+  @Override
+  public void showToViewers(PlanContext planContext, Host host, ViewerNames names) {
+    names.add(Part.NAMESPACE, settings(host).namespace());
   }
 
   @Override

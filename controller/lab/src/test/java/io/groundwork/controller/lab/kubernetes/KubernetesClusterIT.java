@@ -12,6 +12,7 @@ import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.RunningCommand;
 import io.groundwork.controller.lab.Suite;
 import io.groundwork.controller.lab.UserPods;
+import io.groundwork.controller.lab.Viewer;
 import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.load.LoadReport;
 import io.groundwork.controller.load.LoadSettings;
@@ -130,6 +131,19 @@ class KubernetesClusterIT {
   @Order(1)
   void theSecondInstallChangesNothing() {
     assertThat(install(inventory()).changedResources()).isEmpty();
+  }
+
+  @Test
+  @Order(1)
+  void aViewerGetsTheVerdictsOfAnOperator(@TempDir Path folder) {
+    Viewer viewer = Viewer.create(folder, "monitor");
+    HostsYaml inventory = viewer.addTo(inventory());
+    install(inventory);
+    assertThat(install(inventory).changedResources()).isEmpty();
+
+    viewer.expectOperatorsStatus(inventory.write(), 0);
+
+    install(inventory());
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.groundwork.controller.lab.PackedRelease;
 import io.groundwork.controller.lab.Prometheus;
 import io.groundwork.controller.lab.RunningCommand;
 import io.groundwork.controller.lab.Suite;
+import io.groundwork.controller.lab.Viewer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ class StatusMetricsIT {
                 "/components/security",
                 "{encryption: required, users: {admin: {administrator: true}}}")
             .set("/components/kafka/topics", "{orders: {partitions: 1}}");
+    Viewer.create(folder, "monitor").addTo(inventory);
     operator = new OperatorFolder(lab, folder.resolve("prod"), inventory);
     LoopDisks.here(
         """
@@ -106,12 +108,12 @@ class StatusMetricsIT {
     operator.expect(0, "install");
   }
 
-  /** Gives the host Groundwork's package, and a user with the inventory, the CA and the SSH key. */
+  /** Gives the host Groundwork's package, and a user with only the inventory and a viewer's key. */
   private void prepareTheUser() {
     String deb = LoopDisks.here("ls $0/*.deb", PackedRelease.in(folder));
     lab.copy(Path.of(deb), HOST, "/root/groundwork.deb");
     LoopDisks.here(
-        "cd $0; cp %s/{id_ed25519,known_hosts} prod; tar -cf prod.tar prod"
+        "cd $0; cp monitor %s/known_hosts prod; tar -cf prod.tar prod/{hosts.yaml,monitor,known_hosts}"
             .formatted(lab.directory()),
         folder);
     lab.copy(folder.resolve("prod.tar"), HOST, "/root/prod.tar");

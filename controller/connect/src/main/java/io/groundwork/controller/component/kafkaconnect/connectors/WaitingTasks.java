@@ -6,9 +6,11 @@ import io.groundwork.agent.query.HostAnswer.LogEntries.Entry;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.ServiceQuery;
 import io.groundwork.agent.query.TopicQuery;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.LiveChecks;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafkaconnect.checklist.ConnectChecklist;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
@@ -44,6 +46,9 @@ public record WaitingTasks(Workers workers) {
 
   private static final Pattern TOPIC = Pattern.compile("([\\w.-]+)" + NO_TOPIC);
 
+  private static final String TASK =
+      "(?:clientId=connector-(?:producer|consumer)-|Task\\{id=)%1$s-\\d+[\\]},]|\\[%1$s\\|task-\\d+]";
+
   /** The number of logged retries from which a task counts as stuck. */
   private static final int TRIES = 5;
 
@@ -51,6 +56,12 @@ public record WaitingTasks(Workers workers) {
 
   /** Kafka creates a topic on its first use in less than this. */
   private static final long LASTING_SECONDS = 3;
+
+  public static void showTo(ViewerNames names) {
+    names
+        .add(Part.PHRASE, TEXTS)
+        .add(Part.EXCERPT, List.of(TASK.formatted("[\\w.-]+"), TOPIC.pattern()));
+  }
 
   /** Reports those of these connectors that are meant to work. */
   public void check(
@@ -80,10 +91,7 @@ public record WaitingTasks(Workers workers) {
    */
   static Optional<Finding> finding(
       String host, String connector, List<Entry> log, Predicate<String> topicExists) {
-    Pattern own =
-        Pattern.compile(
-            "(?:clientId=connector-(?:producer|consumer)-|Task\\{id=)%1$s-\\d+[\\]},]|\\[%1$s\\|task-\\d+]"
-                .formatted(Pattern.quote(connector)));
+    Pattern own = Pattern.compile(TASK.formatted(Pattern.quote(connector)));
     return log.stream()
         .filter(each -> own.matcher(each.message()).find())
         .collect(

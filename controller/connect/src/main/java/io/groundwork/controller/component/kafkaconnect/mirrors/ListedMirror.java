@@ -188,7 +188,7 @@ public record ListedMirror(Inventory inventory, String name, MirrorSettings sett
             // A mirror without a user reads an open source, whose inventory may not state that yet.
             .map(schema -> settings.from().user() == null ? schema.withoutDefault() : schema)
             .toList(),
-        SecretSource.ofThisMachine(),
+        SecretSource.of(inventory.keys()),
         inventory.programs(),
         neededSecrets);
   }

@@ -120,7 +120,7 @@ public final class Mirror {
     return route.selection();
   }
 
-  MirrorRoute route() {
+  public MirrorRoute route() {
     return route;
   }
 

@@ -12,11 +12,13 @@ import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.kafkaconnect.checklist.ConnectChecklist;
 import io.groundwork.controller.component.kafkaconnect.cluster.MirrorSettings;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.component.security.Credentials;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.controller.report.Event.Level;
 import io.groundwork.controller.report.Format;
 import io.groundwork.controller.report.StatusKind;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,17 @@ public final class MirrorReadiness {
 
   /** Returns the findings for status and verify. The first says how far the mirror is behind. */
   public List<Finding> findings() {
+    Inventory inventory = mirror.listed().inventory();
+    if (inventory.keys() != KeyAccess.NONE
+        && mirror.workers().login() != Worker.Login.PLAIN
+        && Credentials.areMadeUp(inventory)) {
+      add(
+          Level.ERROR,
+          "its state is unknown",
+          "its login is computed from the folder of the certificate authority, which is missing",
+          "Copy the folder to this machine, or use --viewer.");
+      return found;
+    }
     try {
       MirrorRecord stored = mirror.stored(nodeQueries).orElse(null);
       Failover failover = stored == null ? null : stored.failover();

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +38,9 @@ final class SourceLogin {
       String user = mirror.settings().from().user();
       return new ClusterLogin(
           servers(mirror),
-          source == null || user == null ? ofClientFile(mirror) : ofUser(source, user));
+          source == null || user == null || isViewers(mirror)
+              ? ofClientFile(mirror)
+              : ofUser(source, user));
     } catch (IOException e) {
       throw new InvalidInputException(
           "the source of the mirror " + mirror.name(),
@@ -93,7 +96,7 @@ final class SourceLogin {
   static Map<String, String> ofClientFile(ListedMirror mirror, Consumer<Path> opened)
       throws IOException {
     String client = mirror.settings().from().client();
-    if (client == null) {
+    if (client == null || isViewers(mirror)) {
       return Map.of();
     }
     Path file = mirror.path(client);
@@ -103,6 +106,11 @@ final class SourceLogin {
     } catch (InvalidPathException e) {
       throw new IOException(file + " names no valid path: " + e.getReason(), e);
     }
+  }
+
+  /** The host adds the login to the questions of a viewer. */
+  private static boolean isViewers(ListedMirror mirror) {
+    return mirror.inventory().keys() == KeyAccess.NONE;
   }
 
   private static byte[] read(Path file, Consumer<Path> opened) throws IOException {

@@ -76,7 +76,8 @@ public final class ClusterAccounts {
     if (accounts.mechanisms().size() > 1) {
       String user =
           accounts.passwords().keySet().stream()
-              .filter(settings.users()::containsKey)
+              .filter(
+                  name -> settings.users().containsKey(name) && !Credentials.areMadeUp(inventory))
               .findFirst()
               .orElse(null);
       accounts

@@ -34,6 +34,9 @@ public final class ProcessSteps {
       Pattern.compile(
           "] (?:started|shutting down|shut down completed|Transition from \\w+ to (?!STARTING))");
 
+  /** What a viewer must see of these entries to come to the same result. */
+  public static final List<String> EXCERPTS = List.of(WAITS.pattern(), PAST_START.pattern());
+
   private ProcessSteps() {}
 
   /** Returns the seconds since its last step; empty while it works on its logs, or waits. */

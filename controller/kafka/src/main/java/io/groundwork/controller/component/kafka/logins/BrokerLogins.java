@@ -20,6 +20,7 @@ import io.groundwork.controller.component.security.OAuthSettings;
 import io.groundwork.controller.component.security.UserSettings;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,7 +159,9 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
     }
     if (has(ClientLogin.KERBEROS)) {
       files.add(readable(REALM, realm().configuration()));
-      files.add(new BinaryFile(KEYTAB, realm().encodedKeytab(), Broker.NAME, "0640"));
+      String keytab =
+          planContext.inventory().keys() == KeyAccess.NONE ? "" : realm().encodedKeytab();
+      files.add(new BinaryFile(KEYTAB, keytab, Broker.NAME, "0640"));
     }
     return files;
   }

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.shared.setting.SettingProblems.Violati
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,6 +20,9 @@ public final class KeytabValidation {
 
   static @Nullable Violation check(
       Inventory inventory, Host host, List<NetworkListener> listeners) {
+    if (inventory.keys() == KeyAccess.NONE) {
+      return null;
+    }
     String action = "export the key of each broker into components.security.kerberos.keytab";
     KerberosRealm realm;
     try {

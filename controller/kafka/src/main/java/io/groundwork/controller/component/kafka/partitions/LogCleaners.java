@@ -5,7 +5,9 @@ import io.groundwork.agent.query.HostAnswer.LogEntries;
 import io.groundwork.agent.query.HostAnswer.LogEntries.Entry;
 import io.groundwork.agent.query.QueryResult;
 import io.groundwork.agent.query.ServiceQuery;
+import io.groundwork.agent.query.ViewerScope.Part;
 import io.groundwork.controller.component.NodeQueries;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kafka.checklist.TopicChecklist;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.shared.service.LogFile;
@@ -39,6 +41,10 @@ public record LogCleaners(NodeQueries nodeQueries) {
 
   /** A thread that every broker has. Old releases of Java 8 give the kernel no names. */
   private static final String SCHEDULER_THREAD = "kafka-scheduler";
+
+  public static void showTo(ViewerNames names) {
+    names.add(Part.PHRASE, GIVEN_UP).add(Part.EXCERPT, LOG.pattern());
+  }
 
   /** Checks one broker, if it runs. */
   public List<Finding> check(Broker broker) {

@@ -22,6 +22,7 @@ import io.groundwork.controller.report.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The gate and the check of a broker with tiered storage. It registers and serves local messages
@@ -50,6 +51,12 @@ public final class RemoteLogHealth {
           "Error while responding to offset request");
 
   private static final String COPY_ERROR = "Error occurred while copying log segments";
+
+  /** All that a broker's log is searched for. */
+  public static final List<String> PHRASES =
+      Stream.of(METADATA_ERRORS, STORAGE_ERRORS, List.of(COPY_ERROR))
+          .flatMap(List::stream)
+          .toList();
 
   /** Kafka repeats a copy every 30 s by default. */
   private static final int RECENT_SECONDS = 120;

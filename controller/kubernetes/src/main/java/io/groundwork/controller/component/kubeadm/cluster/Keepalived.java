@@ -127,4 +127,9 @@ public record Keepalived(KubeNode node, String address, List<String> controlPlan
   public List<String> peers() {
     return controlPlanes.stream().filter(each -> !each.equals(node.host().address())).toList();
   }
+
+  /** Returns the command that prints the address if this machine has it. */
+  public List<String> holderCommand() {
+    return List.of("ip", "-o", "address", "show", "to", address);
+  }
 }

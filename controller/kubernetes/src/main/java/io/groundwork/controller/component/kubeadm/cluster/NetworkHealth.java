@@ -16,6 +16,7 @@ import io.groundwork.controller.component.Findings;
 import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.NodeQueries;
 import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.ViewerNames;
 import io.groundwork.controller.component.kubeadm.checklist.KubeadmChecklist;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
@@ -26,6 +27,7 @@ import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -44,6 +46,24 @@ public record NetworkHealth(
   private static final String WAITING = ".status.containerStatuses[*].state.waiting.reason";
   private static final List<String> POD = List.of(READY, NODE, PHASE, WAITING, DELETED);
 
+  private static final List<String> CHECK =
+      List.of("/bin/sh", RoutedNetwork.INSTALLED_SCRIPT, "check");
+
+  public static void showTo(ViewerNames names, KubernetesCluster cluster) {
+    names.command(CHECK);
+    dnsAddress(cluster).ifPresent(address -> names.endpoint(address, DNS_PORT));
+  }
+
+  /** Returns none for IPv6, which the routes do not support. */
+  private static Optional<String> dnsAddress(KubernetesCluster cluster) {
+    String first = cluster.settings().serviceNetwork().firstAddress();
+    int last = first.lastIndexOf('.') + 1;
+    return last == 0
+        ? Optional.empty()
+        : Optional.of(
+            first.substring(0, last) + (Integer.parseInt(first.substring(last)) + DNS_INDEX));
+  }
+
   /** Checks a node that has joined. */
   public void checkNode(Host host, Findings findings) {
     if (!KubeNode.isMember(host, planContext.facts(host))) {
@@ -58,9 +78,9 @@ public record NetworkHealth(
           RoutedNetwork.INSTALLED_SCRIPT + " is missing",
           "Run 'groundwork install'.");
     } else if (cluster.settings().usesRoutes()) {
-      List<String> command = List.of("/bin/sh", RoutedNetwork.INSTALLED_SCRIPT, "check");
+
       QueryResult<Answer.Text> result =
-          nodeQueries.ask(host.name(), new NodeQuery.Output(command, CHECK_MILLIS));
+          nodeQueries.ask(host.name(), new NodeQuery.Output(CHECK, CHECK_MILLIS));
       if (result.isFailed()) {
         missing.addAll(result.why().lines().toList());
       } else if (!result.isAnswered()) {
@@ -79,7 +99,7 @@ public record NetworkHealth(
               + "' shows why.");
     } else if (cluster.settings().usesRoutes()) {
       // The policies of another pod network may keep a node from the pods.
-      checkDnsFrom(host, findings);
+      dnsAddress(cluster).ifPresent(address -> checkDnsFrom(host, address, findings));
     }
   }
 
@@ -101,14 +121,7 @@ public record NetworkHealth(
   }
 
   /** The connection passes kube-proxy's rules, and the network up to a pod of CoreDNS. */
-  private void checkDnsFrom(Host host, Findings findings) {
-    String first = cluster.settings().serviceNetwork().firstAddress();
-    int last = first.lastIndexOf('.') + 1;
-    if (last == 0) {
-      return; // The routes are for IPv4 only.
-    }
-    String address =
-        first.substring(0, last) + (Integer.parseInt(first.substring(last)) + DNS_INDEX);
+  private void checkDnsFrom(Host host, String address, Findings findings) {
     NodeQuery.Connect connect = new NodeQuery.Connect(address, DNS_PORT, CONNECT_MILLIS);
     QueryResult<Answer.Text> result = nodeQueries.ask(host.name(), connect);
     if (!result.isAnswered() && !nodeQueries.ask(host.name(), connect).isAnswered()) {

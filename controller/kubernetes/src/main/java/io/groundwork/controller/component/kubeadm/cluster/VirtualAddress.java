@@ -150,9 +150,7 @@ public record VirtualAddress(PlanContext planContext, KubernetesCluster cluster)
     @Override
     public Verdict check(NodeQueries nodeQueries) {
       String address = all.get(0).address();
-      var query =
-          new NodeQuery.Output(
-              List.of("ip", "-o", "address", "show", "to", address), KUBECTL_MILLIS);
+      var query = new NodeQuery.Output(all.get(0).holderCommand(), KUBECTL_MILLIS);
       List<String> holders = new ArrayList<>();
       for (Keepalived each : all) {
         QueryResult<Answer.Text> shown = nodeQueries.ask(each.node().name(), query);

@@ -1,4 +1,4 @@
-package io.groundwork.controller.command.execution;
+package io.groundwork.controller.runtime;
 
 /** Returns the version of this build. */
 public final class BuildVersion {
@@ -8,7 +8,7 @@ public final class BuildVersion {
     return "groundwork " + number();
   }
 
-  static String number() {
+  public static String number() {
     String version = BuildVersion.class.getPackage().getImplementationVersion();
     return version == null ? "(not packaged)" : version;
   }
