@@ -96,6 +96,7 @@ clusters:
       - components/node-exporter/version: 1.13.0
       - {components/node-exporter/archive: /new/node_exporter.tgz, components/node-exporter/sha256: DIGEST}
       - components/node-exporter/port: 9101
+      - components/viewers/keys: {monitor: FOLDER/monitor.pub}
       - components/node-exporter/arguments: [--collector.systemd]
 
   - inventory:

@@ -26,7 +26,7 @@ settings:
   The source of the standby has no TLS:
     [kafka-connect.mirrors.from.user, kafka-connect.mirrors.from.client, security.unblock]
   They share no state with Kafka:
-    [node-exporter.*, playbook.*, metrics.rules]
+    [node-exporter.*, playbook.*, metrics.rules, viewers.*]
 commands:
   The checks run them:
     [verify, status, client]

@@ -117,7 +117,8 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
           && scope.all(Part.DATA).containsAll(q.directories())
           && q.segments() == DamagedFiles.Segments.NONE;
     } else if (query instanceof NodeQuery.UnservedReplicas q) {
-      return scope.all(Part.DATA).containsAll(q.directories()) && q.idle().isEmpty();
+      return scope.all(Part.DATA).containsAll(q.directories())
+          && q.directories().containsAll(q.idle());
     } else if (query instanceof KafkaQuery.StoredTopics q) {
       return scope.has(Part.DATA, q.directory());
     } else if (query instanceof MigrationQuery.Log q) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.fixture.PlanContextBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -11,6 +14,9 @@ import java.util.ServiceLoader;
 /** Builds clusters that together have every component, with default ports and directories. */
 public final class AllComponents {
   private static final String DIGEST = "sha256: " + "d".repeat(64);
+
+  static final String VIEWER_KEY =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";
 
   private AllComponents() {}
 
@@ -27,7 +33,7 @@ public final class AllComponents {
     List<PlanContextBuilder> clusters =
         List.of(
             encrypted(withMachineSettings(PlanContextBuilder.kafka4()), authority),
-            encrypted(PlanContextBuilder.threeNodes(), authority),
+            withViewer(encrypted(PlanContextBuilder.threeNodes(), authority), authority),
             PlanContextBuilder.threeNodes().set("/components/zookeeper/dynamic_reconfig", "true"),
             PlanContextBuilder.example("kafka-on-kubernetes.yaml")
                 .set("/components/kafka-console/node_port", "30080"),
@@ -42,6 +48,16 @@ public final class AllComponents {
         .filteredOn(name -> clusters.stream().allMatch(c -> c.inventory().with(name).isEmpty()))
         .isEmpty();
     return clusters;
+  }
+
+  private static PlanContextBuilder withViewer(PlanContextBuilder cluster, Path folder) {
+    try {
+      return cluster.set(
+          "/components/viewers/keys/monitor",
+          Files.writeString(folder.resolve("monitor.pub"), VIEWER_KEY).toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static PlanContextBuilder withMachineSettings(PlanContextBuilder cluster) {

@@ -52,6 +52,7 @@ class SettingEffectsTest {
     }
     Files.writeString(
         folder.resolve("rules.yaml"), "{includeObjectNames: ['a:b=c'], rules: [{pattern: a}]}");
+    Files.writeString(folder.resolve("monitor.pub"), AllComponents.VIEWER_KEY);
     for (JsonNode each : new YAMLMapper().readTree(cases).get("clusters")) {
       Files.writeString(folder.resolve("unchanged.yaml"), each.get("inventory").toString());
       observe(each.get("inventory").toString(), each.get("edits"));

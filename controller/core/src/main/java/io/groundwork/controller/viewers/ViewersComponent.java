@@ -7,6 +7,8 @@ import io.groundwork.agent.query.ViewerScope;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.ViewerLogin;
 import io.groundwork.agent.resource.viewers.ViewerFiles;
+import io.groundwork.controller.component.AccessControl;
+import io.groundwork.controller.component.Admission;
 import io.groundwork.controller.component.Component;
 import io.groundwork.controller.component.Phase;
 import io.groundwork.controller.component.PlanContext;
@@ -15,6 +17,7 @@ import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.runtime.BuildVersion;
+import io.groundwork.controller.ssh.PublicKeyFile;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
@@ -34,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Gives SSH keys a login on every host that can only look. */
 @AutoService(Component.class)
-public final class ViewersComponent implements UsesLocalFiles {
+public final class ViewersComponent implements UsesLocalFiles, AccessControl {
   private static final String NAME = "viewers";
   private static final PathState INSTALLED = new PathState(ViewerFiles.FOLDER);
 
@@ -98,6 +101,20 @@ public final class ViewersComponent implements UsesLocalFiles {
         .flatMap(host -> files(inventory, host).values().stream())
         .distinct()
         .toList();
+  }
+
+  @Override
+  public List<Admission> admissions(Host host) {
+    return host.settings(NAME, ViewerSettings.class).keys().keySet().stream()
+        .sorted()
+        .map(name -> new Admission("the viewer " + name, "log in", any -> without(any, name)))
+        .toList();
+  }
+
+  private static Host without(Host host, String name) {
+    Map<String, String> rest = new TreeMap<>(host.settings(NAME, ViewerSettings.class).keys());
+    rest.remove(name);
+    return host.with(NAME, new ViewerSettings(rest));
   }
 
   @Override

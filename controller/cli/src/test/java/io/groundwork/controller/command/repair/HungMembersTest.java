@@ -9,8 +9,10 @@ import io.groundwork.agent.query.ProcessWork;
 import io.groundwork.agent.resource.Service;
 import io.groundwork.controller.command.repair.DamagedCluster.Mode;
 import io.groundwork.controller.command.repair.DamagedCluster.Shape;
+import io.groundwork.controller.command.status.StatusOperation;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafkaconnect.cluster.Worker;
+import io.groundwork.controller.engine.ViewerScenario;
 import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ChangeableHosts.Absence;
 import io.groundwork.controller.engine.facts.ClusterReader;
@@ -22,6 +24,8 @@ import io.groundwork.controller.fixture.FakeAnswers;
 import io.groundwork.controller.report.Event.ClusterStatus;
 import io.groundwork.controller.report.StatusKind;
 import io.groundwork.controller.report.StatusLine;
+import io.groundwork.controller.report.history.RunLogs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +96,23 @@ class HungMembersTest {
 
     cluster.host("node2").log = List.of(new Entry(9000, "ERROR of a former process", ""));
     assertThat(hungInStatus().get(0).text()).contains("no error was found in /server.log");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'INFO [BrokerServer id=1] Waiting for the controller of hunter2', 0",
+    "'INFO [BrokerServer id=1] Loading hunter2', 1"
+  })
+  void aViewerTellsAHungMemberFromOneThatWaitsWithoutItsLog(String step, int hung) {
+    ViewerScenario viewer = new ViewerScenario(cluster.scenario);
+    hang("node2", Broker.UNIT);
+    cluster.host("node2").log = List.of(new Entry(500, step, ""));
+
+    viewer.run(new StatusOperation(false, new RunLogs(Path.of("/nonexistent"))));
+
+    List<StatusLine> lines = cluster.scenario.events(ClusterStatus.class).getFirst().lines();
+    assertThat(lines).filteredOn(line -> line.kind() == StatusKind.HUNG).hasSize(hung);
+    assertThat(lines.toString()).doesNotContain("hunter2");
   }
 
   @Test

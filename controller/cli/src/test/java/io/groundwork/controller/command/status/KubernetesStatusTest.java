@@ -7,6 +7,7 @@ import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.controller.component.kubeadm.cluster.RoutedNetwork;
 import io.groundwork.controller.engine.RunScenario;
+import io.groundwork.controller.engine.ViewerScenario;
 import io.groundwork.controller.fixture.FakeKubernetesCluster;
 import io.groundwork.controller.fixture.KubernetesMembers;
 import io.groundwork.controller.fixture.PlanContextBuilder;
@@ -64,6 +65,18 @@ class KubernetesStatusTest {
   void aWorkingNetworkIsHealthyAndNoPodIsCreated() {
     assertThat(networkLines(0)).containsExactly("2 of 2 pods of CoreDNS ready");
     assertThat(kubernetes.queries(KubernetesQuery.Temporary.class)).isEmpty();
+  }
+
+  @Test
+  void aViewerMayAskAllThatItNeeds() {
+    RunScenario scenario = new RunScenario(cluster);
+    scenario.nodes.forEach((host, node) -> node.answers = query -> kubernetes.answer(host, query));
+    ViewerScenario viewer = new ViewerScenario(scenario);
+
+    viewer.run(new StatusOperation(false, new RunLogs(runs)));
+
+    assertThat(viewer.refused).isEmpty();
+    assertThat(scenario.exit()).isZero();
   }
 
   @Test

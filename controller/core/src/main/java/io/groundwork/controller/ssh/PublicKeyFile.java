@@ -1,4 +1,4 @@
-package io.groundwork.controller.viewers;
+package io.groundwork.controller.ssh;
 
 import io.groundwork.inventory.TextFile;
 import java.io.IOException;
@@ -13,8 +13,8 @@ import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.SSHRuntimeException;
 
 /** A file with one public key in OpenSSH's format. */
-final class PublicKeyFile {
-  static final String HINT =
+public final class PublicKeyFile {
+  public static final String HINT =
       "give the .pub file of 'ssh-keygen -t ed25519'; 'ssh-keygen -i -f FILE' converts one of PuTTY";
 
   /** Options before the key would let a file choose its own command. */
@@ -24,7 +24,7 @@ final class PublicKeyFile {
   private PublicKeyFile() {}
 
   /** Returns the type and the Base64 of the key, without its comment. */
-  static String read(Path file) throws IOException {
+  public static String read(Path file) throws IOException {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IOException(file + " is missing, or is no readable file");
     }
