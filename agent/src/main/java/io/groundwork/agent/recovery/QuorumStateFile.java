@@ -6,7 +6,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The file quorum-state, in which a KRaft process notes its last election. */
+/**
+ * The file quorum-state, in which a KRaft process notes its last election. It is searched, not
+ * parsed: a recovery must use what is left of a truncated one.
+ */
 public final class QuorumStateFile {
   private static final Pattern VOTER = Pattern.compile("\"voterId\" *: *([0-9]{1,10})");
 

@@ -2,75 +2,38 @@ package io.groundwork.agent.query.objects;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.io.JsonStringEncoder;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.jr.ob.JSON;
+import tools.jackson.jr.ob.ValueIterator;
 
 /** Reads and writes JSON as maps, lists and scalars. */
 final class JsonValues {
-  private static final JsonFactory FACTORY = new JsonFactory();
+  private static final JSON MAPPER =
+      JSON.builder()
+          .disable(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS)
+          .enable(JSON.Feature.WRITE_NULL_PROPERTIES)
+          .build();
 
   private JsonValues() {}
 
   /** Returns the JSON objects that follow one another in a text. */
   static List<Map<?, ?>> read(String text) {
-    List<Map<?, ?>> all = new ArrayList<>();
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-      while (parser.nextToken() != null) {
-        all.add(map(value(parser)));
-      }
-      return all;
+    if (text.isBlank()) {
+      return List.of();
+    }
+    try (ValueIterator<Object> values = MAPPER.anySequenceFrom(text)) {
+      return values.readAll().stream().<Map<?, ?>>map(JsonValues::map).toList();
     } catch (JacksonException e) {
       throw new UncheckedIOException(new IOException(e.getOriginalMessage(), e));
     }
   }
 
-  private static @Nullable Object value(JsonParser parser) {
-    if (parser.currentToken() == JsonToken.START_OBJECT) {
-      Map<String, @Nullable Object> map = new LinkedHashMap<>();
-      while (parser.nextToken() != JsonToken.END_OBJECT) {
-        String name = parser.currentName();
-        parser.nextToken();
-        map.put(name, value(parser));
-      }
-      return map;
-    }
-    if (parser.currentToken() == JsonToken.START_ARRAY) {
-      List<@Nullable Object> list = new ArrayList<>();
-      while (parser.nextToken() != JsonToken.END_ARRAY) {
-        list.add(value(parser));
-      }
-      return list;
-    }
-    return switch (parser.currentToken()) {
-      case VALUE_STRING -> parser.getString();
-      case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-      case VALUE_NULL -> null;
-      default -> parser.getNumberValue();
-    };
-  }
-
   static String write(@Nullable Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map.entrySet().stream()
-          .map(each -> write(each.getKey()) + ":" + write(each.getValue()))
-          .collect(Collectors.joining(",", "{", "}"));
-    }
-    if (value instanceof List<?> list) {
-      return list.stream().map(JsonValues::write).collect(Collectors.joining(",", "[", "]"));
-    }
-    return value instanceof String text
-        ? '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"'
-        : String.valueOf(value);
+    return MAPPER.asString(value);
   }
 
   /** Returns the value as a map; an empty one for anything else. */
