@@ -6,7 +6,7 @@ import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.MirrorAdminJar;
 import io.groundwork.agent.store.RecordStore;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -45,7 +45,7 @@ final class ViewerFacts {
   private ViewerFacts() {}
 
   static Facts shown(Facts facts) {
-    Map<FactRequest<?>, FactAnswer> answers = new IdentityHashMap<>(facts.answers());
+    Map<FactRequest<?>, FactAnswer> answers = new HashMap<>(facts.answers());
     answers.replaceAll(ViewerFacts::shown);
     return facts.with(facts.listeners(), answers, List.of());
   }

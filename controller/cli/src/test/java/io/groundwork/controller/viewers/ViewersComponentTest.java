@@ -16,6 +16,7 @@ import io.groundwork.controller.fixture.ProblemRecorder;
 import io.groundwork.inventory.Inventory;
 import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ class ViewersComponentTest {
     String text =
         (charset.equals("UTF-8") ? "\uFEFF" : "") + "\r\n" + KEY + " j\u00fcrgen@desk \r\n\r\n";
 
-    assertThat(login(withKey(cluster, text.getBytes(charset))).keys())
+    assertThat(login(withKey(cluster, text.getBytes(Charset.forName(charset)))).keys())
         .isEqualTo(Map.of("monitor", KEY));
   }
 

@@ -93,8 +93,7 @@ public final class ViewerScenario {
         guard.answer(
             new Request.CollectFacts(requests),
             _ -> new Reply.CollectedFacts(node.gatherReadableFacts(requests)));
-    Facts shown = ((Reply.CollectedFacts) reply).facts();
-    return shown.with(shown.listeners(), new HashMap<>(shown.answers()), shown.former());
+    return ((Reply.CollectedFacts) reply).facts();
   }
 
   private Answer answer(ViewerGuard guard, Session node, NodeQuery<?> query) throws IOException {
