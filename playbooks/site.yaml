@@ -3,6 +3,7 @@
 plays:
   - {play: Machines, component: baseline, hosts: all}
   - {play: Names, component: hosts, hosts: all}
+  - {play: Viewers, component: viewers, hosts: all}
   - {play: NFS, component: nfs, hosts: all}
   - {play: Metrics of the machines, component: node-exporter, hosts: all}
   - {play: Java, component: jdk, hosts: all}
@@ -19,4 +20,3 @@ plays:
   - {play: Kafka's console, component: kafka-console, hosts: all}
   - {play: Pulsar, component: pulsar, hosts: all}
   - {play: Your own playbooks, component: playbook, hosts: all}
-  - {play: Viewers, component: viewers, hosts: all}

@@ -26,6 +26,8 @@ public record ViewerScope(
   public enum Part {
     ADDRESS,
     PORT,
+    /** The address, a blank and the port of an adopted listener, to which a password is sent. */
+    LISTENER,
     UNIT,
     /** A data directory, which is searched for damage and for replicas. */
     DATA,

@@ -62,10 +62,6 @@ public record ViewerLogin(String release, Map<String, String> keys, ViewerScope 
 
   @Override
   public Drift observe(NodeView node) throws IOException {
-    if (!node.isDirectory("/etc/sudoers.d")) {
-      throw new IOException(
-          "viewers need sudo, and this host has no /etc/sudoers.d: add sudo to baseline.packages");
-    }
     Drift.Collector drift = compareKeys(node, keys);
     if (ViewerAccount.find(node) == null) {
       return drift.add(new Difference("present", "", "user")).drift();
@@ -74,6 +70,9 @@ public record ViewerLogin(String release, Map<String, String> keys, ViewerScope 
         || !node.textIfFile(ViewerFiles.KEYS, MOST).equals(ViewerFiles.authorizedKeys(keys))
         || node.stat(UNFINISHED) != null) {
       drift.add(Difference.described("sessions", "of the former keys", "ended"));
+    }
+    if (ViewerAccount.isLocked(node)) {
+      drift.add(new Difference("account", "locked", "open for its keys"));
     }
     if (!runsThisAgent(node)) {
       drift.add(Difference.described("agent", "another one", "that of %s", release));
@@ -118,6 +117,10 @@ public record ViewerLogin(String release, Map<String, String> keys, ViewerScope 
 
   @Override
   public void apply(Node node, Drift drift) throws IOException {
+    if (!node.isDirectory("/etc/sudoers.d")) {
+      throw new IOException(
+          "viewers need sudo, and this host has no /etc/sudoers.d: add sudo to baseline.packages");
+    }
     RecordStore.create(node, UNFINISHED, new byte[0]);
     List<String> own = programs(node);
     node.write(ViewerFiles.SCOPE, ViewerFiles.encode(scope), 0, 0, 0600);

@@ -18,6 +18,7 @@ import io.groundwork.agent.wire.Reply;
 import io.groundwork.agent.wire.Request;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -166,6 +167,21 @@ public final class Server {
       System.err.println("the agent stops: " + e.getMessage());
     }
     queryHandler.close();
+    if (viewer != null) {
+      endQueries();
+    }
+  }
+
+  /** Nothing of a viewer may outlive its session. An interrupted query removes its own files. */
+  private void endQueries() {
+    List<ProcessHandle> programs = ProcessHandle.current().descendants().toList();
+    readExecutor.shutdownNow();
+    programs.forEach(ProcessHandle::destroyForcibly);
+    try {
+      var unused = readExecutor.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void finishStep() throws InterruptedException, IOException {

@@ -16,10 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * itself has answered with it in this session.
  */
 final class SeenNames {
+  private static final String HOST_IP = ".status.hostIP";
+
   final Set<Integer> processes = ConcurrentHashMap.newKeySet();
   final Set<String> logs = ConcurrentHashMap.newKeySet();
   final Set<String> nfsMounts = ConcurrentHashMap.newKeySet();
   final Set<String> podAddresses = ConcurrentHashMap.newKeySet();
+  final Set<String> nodeAddresses = ConcurrentHashMap.newKeySet();
   private final ViewerScope scope;
 
   SeenNames(ViewerScope scope) {
@@ -42,9 +45,12 @@ final class SeenNames {
         && answer instanceof Answer.Text table
         && list.columns().contains(ObjectRow.POD_IP)
         && scope.has(Part.NAMESPACE, list.namespace())) {
-      list.rows(table).stream()
-          .filter(pod -> pod.has(ObjectRow.POD_IP))
-          .forEach(pod -> podAddresses.add(pod.text(ObjectRow.POD_IP)));
+      for (ObjectRow pod : list.rows(table)) {
+        podAddresses.addAll(pod.words(ObjectRow.POD_IP));
+        if (list.columns().contains(HOST_IP)) {
+          nodeAddresses.addAll(pod.words(HOST_IP));
+        }
+      }
     }
   }
 }

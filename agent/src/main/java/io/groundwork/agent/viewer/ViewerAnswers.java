@@ -14,6 +14,8 @@ import io.groundwork.agent.query.NodeQuery;
 import io.groundwork.agent.query.ProcessHealth;
 import io.groundwork.agent.query.ViewerScope;
 import io.groundwork.agent.query.ViewerScope.Part;
+import io.groundwork.agent.query.objects.ObjectRow;
+import io.groundwork.agent.resource.kubernetes.Kubectl;
 import io.groundwork.agent.takeover.FormerMember;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +31,8 @@ record ViewerAnswers(ViewerScope scope) {
   static final String BROKER_SETTINGS = "/config/brokers";
 
   Answer shown(NodeQuery<?> query, Answer answer) {
-    if (answer instanceof Answer.Text text
-        && (query instanceof KubernetesQuery.Read || query instanceof KubernetesQuery.HelmEnded)) {
-      return new Answer.Text(hidden(text.text()));
+    if (query instanceof KubernetesQuery<?> asked) {
+      return ofKubernetes(asked, answer);
     } else if (answer instanceof LogEntries log) {
       return excerpts(log);
     } else if (answer instanceof UnitActivity unit) {
@@ -60,6 +61,44 @@ record ViewerAnswers(ViewerScope scope) {
       return new FormerMembers(former.members().stream().map(ViewerAnswers::shown).toList());
     }
     return answer;
+  }
+
+  /** An error of kubectl can quote a whole object, and a pod's status the end of its log. */
+  private static Answer ofKubernetes(KubernetesQuery<?> query, Answer answer) {
+    if (answer instanceof Answer.Failure failure) {
+      String reason =
+          failure.reason().equals(Kubectl.REFUSED_CONNECTION)
+              ? failure.reason()
+              : "kubectl has failed " + HIDDEN;
+      return new Answer.Failure(reason, failure.permanent(), failure.error());
+    }
+    String text = ((Answer.Text) answer).text();
+    if (query instanceof KubernetesQuery.Objects list) {
+      return rows(text, list.columns());
+    } else if (query instanceof KubernetesQuery.ObjectsOfFiles list) {
+      return rows(text, list.columns());
+    } else if (query instanceof KubernetesQuery.ObjectsOfRelease list) {
+      return rows(text, list.columns());
+    }
+    return new Answer.Text(hidden(text));
+  }
+
+  private static Answer rows(String table, List<String> columns) {
+    StringBuilder shown = new StringBuilder();
+    for (ObjectRow row : ObjectRow.parse(table, columns)) {
+      boolean isWorkload =
+          columns.contains(ObjectRow.KIND)
+              && row.text(ObjectRow.KIND).matches("Deployment|StatefulSet|DaemonSet|Job");
+      shown.append(ObjectRow.BEGIN);
+      for (String column : columns) {
+        // The label has a digest of a chart's values, with which their passwords could be guessed.
+        boolean isHidden =
+            column.equals(ObjectRow.STATUS) ? !isWorkload : column.endsWith(".labels.groundwork");
+        shown.append('\t').append(isHidden ? "" : row.text(column));
+      }
+      shown.append('\n');
+    }
+    return new Answer.Text(shown.toString());
   }
 
   private static ProcessHealth shown(ProcessHealth health) {

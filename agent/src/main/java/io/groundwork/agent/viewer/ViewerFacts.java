@@ -21,7 +21,7 @@ final class ViewerFacts {
           RecordStore.FOLDER
               + """
               /( cluster | hosts | inventories | given-up | gates | credentials | retired-\\w+
-               | data-[\\w.-]+ | \\w+-round | kubernetes-[\\w-]+ | kafka-controller/[\\w-]+
+               | data-[\\w.-]+ | reinstall-round | kubernetes-[\\w-]+ | kafka-controller/[\\w-]+
                | started/[^/]+/(accepted|former-directories) | started/.+/authority\\.pem )
               | /run/groundwork-data-held\\.[\\w.-]+ | .+/(meta\\.properties|myid|[\\w-]+\\.crt)
               | /(proc/sys|sys)/.+ | /etc/hosts | /var/lib/nfs/etab

@@ -9,6 +9,7 @@ import io.groundwork.agent.query.DamagedFiles;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
+import io.groundwork.agent.query.MemberLogin;
 import io.groundwork.agent.query.MetadataSource;
 import io.groundwork.agent.query.MigrationQuery;
 import io.groundwork.agent.query.MirrorQuery;
@@ -32,23 +33,29 @@ import java.util.stream.Stream;
 
 /**
  * The closed list of the queries that a viewer may send, each with the condition on its arguments.
- * The names of topics and groups, the ids of brokers and the time limits are free.
+ * The names of topics and groups and the ids of brokers are free.
  */
 record ViewerQueries(ViewerScope scope, SeenNames seen) {
   private static final Pattern SERVER =
       Pattern.compile("(?:SSL://|login:[\\w-]+://)?(?:\\[([\\w:.]+)]|([\\w.-]+)):([0-9]{1,5})");
   private static final List<String> ZNODES =
       List.of("/brokers/ids", "/controller", ViewerAnswers.BROKER_SETTINGS);
+  private static final int LONGEST_MILLIS = 600_000;
+
+  /** Each target of a query, and each mount, takes a thread. */
+  private static final int MOST_AT_ONCE = 256;
+
   private static final String NAME = "\\w[\\w.-]*";
   private static final String KINDS =
       "(node|pod|statefulset|deployment|daemonset|secret)s?|networkpolicies";
 
-  /** No data of a Secret, no variable of a container, and none of the messages that it leaves. */
+  /** No data of a Secret, and no variable of a container. {@link ViewerAnswers} hides more. */
   private static final Pattern COLUMN =
       Pattern.compile(
           """
-          \\.kind | \\.apiVersion
-          | \\.metadata\\.(name|namespace|uid|generation|(creation|deletion)Timestamp|labels(\\.\\w+)?)
+          \\.kind | \\.apiVersion | \\.status
+          | \\.metadata\\.(name|namespace|uid|generation|(creation|deletion)Timestamp)
+          | \\.metadata\\.labels\\.(component|name|version|status|groundwork)
           | \\.metadata\\.annotations\\.(helm\\\\.sh/hook|deprecated\\\\.daemonset\\\\.template\\\\.generation)
           | \\.spec\\.(nodeName|taints|replicas|selector\\.matchLabels|updateStrategy|podManagementPolicy)
           | \\.spec\\.(secretName|target\\.name|containers\\[0]\\.name)
@@ -61,6 +68,9 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
 
   /** Returns the query that the host executes for that of a viewer; empty if it is refused. */
   Optional<NodeQuery<?>> admit(NodeQuery<?> query) {
+    if (query.timeoutMillis() > LONGEST_MILLIS || query.timeoutMillis() <= 0) {
+      return Optional.empty();
+    }
     if (query instanceof MirrorQuery<?> ofMirror && !isOfMember(ofMirror)) {
       return withLogins(ofMirror);
     }
@@ -92,7 +102,8 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
     } else if (query instanceof NodeQuery.Connect q) {
       return isEndpoint(q.host(), q.port());
     } else if (query instanceof PortResults.Query q) {
-      return q.targets().stream().allMatch(each -> isEndpoint(each.address(), each.port()));
+      return q.targets().size() <= MOST_AT_ONCE
+          && q.targets().stream().allMatch(each -> isEndpoint(each.address(), each.port()));
     } else if (query instanceof NodeQuery.AdmittedSources q) {
       return q.ports().stream().allMatch(port -> isEndpoint(q.address(), port))
           && scope.has(Part.ADDRESS, q.address());
@@ -106,7 +117,7 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
     } else if (query instanceof NodeQuery.Names q) {
       return arePaths(q.directories());
     } else if (query instanceof NfsMountStates.Query q) {
-      return seen.nfsMounts.containsAll(q.paths());
+      return seen.nfsMounts.containsAll(q.paths()) && q.paths().size() <= seen.nfsMounts.size();
     } else if (query instanceof ServiceQuery.FileAge q) {
       return arePaths(List.of(q.path().replaceFirst("/\\w[\\w.-]*/partition\\.metadata$", "")));
     } else if (query instanceof ServiceQuery.Log q) {
@@ -192,28 +203,27 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
 
   private boolean isAboutKubernetes(NodeQuery<?> query) {
     if (query instanceof KubernetesQuery.Objects q) {
-      return q.kind().matches(KINDS) && areColumns(q.columns(), !q.kind().startsWith("pod"));
+      return q.kind().matches(KINDS) && areColumns(q.columns());
     } else if (query instanceof KubernetesQuery.ObjectsOfFiles q) {
       return scope.all(Part.MANIFESTS).contains(q.directory().replaceFirst("/" + NAME + "$", ""))
-          && areColumns(q.columns(), true);
+          && areColumns(q.columns());
     } else if (query instanceof KubernetesQuery.ObjectsOfRelease q) {
-      return q.release().matches(NAME)
-          && q.namespace().matches(NAME)
-          && areColumns(q.columns(), true);
+      return q.release().matches(NAME) && q.namespace().matches(NAME) && areColumns(q.columns());
     } else if (query instanceof KubernetesQuery.HelmEnded q) {
       return q.release().matches(NAME);
     } else if (query instanceof KubernetesQuery.Read q) {
       // It shows only whether the kubelet answers.
-      return q.path().matches("/api/v1/namespaces/kube-system/pods/" + NAME + "/log[?\\w=&-]*");
+      return q.path()
+          .matches(
+              "/api/v1/namespaces/kube-system/pods/"
+                  + NAME
+                  + "/log\\?tailLines=1&container=[\\w-]+");
     }
     return query instanceof KubernetesQuery.Images;
   }
 
-  private static boolean areColumns(List<String> columns, boolean hasStatus) {
-    return !columns.isEmpty()
-        && columns.stream()
-            .allMatch(
-                each -> COLUMN.matcher(each).matches() || (hasStatus && each.equals(".status")));
+  private static boolean areColumns(List<String> columns) {
+    return !columns.isEmpty() && columns.stream().allMatch(COLUMN.asMatchPredicate());
   }
 
   /** Checks for a question to this cluster, which the probe asks with the host's own key. */
@@ -296,13 +306,16 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
   private boolean areServers(String servers) {
     return Stream.of(servers.split(",", -1))
         .map(SERVER::matcher)
-        .allMatch(each -> each.matches() && isServer(each, servers.contains("://")));
+        .allMatch(each -> each.matches() && isServer(each, servers));
   }
 
-  private boolean isServer(Matcher server, boolean logsIn) {
+  private boolean isServer(Matcher server, String all) {
     String address = server.group(server.group(1) == null ? 2 : 1);
     int port = Integer.parseInt(server.group(3));
-    return logsIn ? isRecorded(address, port) : isEndpoint(address, port);
+    if (MemberLogin.listener(all) != null) {
+      return scope.has(Part.LISTENER, address + " " + port);
+    }
+    return all.contains("://") ? isRecorded(address, port) : isEndpoint(address, port);
   }
 
   private boolean isEndpoint(String address, int port) {
@@ -310,7 +323,8 @@ record ViewerQueries(ViewerScope scope, SeenNames seen) {
   }
 
   private boolean isRecorded(String address, int port) {
-    return scope.has(Part.ADDRESS, address) && scope.has(Part.PORT, String.valueOf(port));
+    return (scope.has(Part.ADDRESS, address) || seen.nodeAddresses.contains(address))
+        && scope.has(Part.PORT, String.valueOf(port));
   }
 
   private boolean arePaths(Collection<String> paths) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.groundwork.agent.node.CommandRunner.CommandResult;
 import io.groundwork.agent.query.ViewerScope;
+import io.groundwork.agent.resource.system.AccountTools;
 import io.groundwork.agent.resource.viewers.ViewerAccount;
 import io.groundwork.agent.resource.viewers.ViewerFiles;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ViewerLoginTest {
   private static final String ANN =
@@ -124,6 +127,17 @@ class ViewerLoginTest {
     assertThat(machine.view().readLink(ViewerFiles.AGENT)).isEqualTo("/opt/third/agent");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-s /usr/sbin/nologin", "-L", "-e 1"})
+  void anAccountThatWasHardenedIsOpenedAgain(String options) throws IOException {
+    apply(BOTH);
+    AccountTools.run(
+        machine.node(), List.of(("usermod " + options + " " + ViewerAccount.NAME).split(" ", -1)));
+
+    assertThat(drift(BOTH)).containsExactly("account: locked -> open for its keys");
+    apply(BOTH);
+  }
+
   @Test
   void aDamagedRecordIsWrittenAgain() throws IOException {
     apply(BOTH);
@@ -157,7 +171,7 @@ class ViewerLoginTest {
   void aHostWithoutSudoIsToldToGetIt() throws IOException {
     Files.delete(machine.at("/etc/sudoers.d/README"));
     Files.delete(machine.at("/etc/sudoers.d"));
-    assertThatThrownBy(() -> drift(BOTH)).hasMessageContaining("add sudo to baseline.packages");
+    assertThatThrownBy(() -> apply(BOTH)).hasMessageContaining("add sudo to baseline.packages");
 
     machine.put("/etc/sudoers.d/README", "");
     apply(BOTH);

@@ -27,6 +27,9 @@ public final class Kubectl {
           "(?m)^(Unable to connect to the server|The connection to the server|error: You must be logged in)");
   private static final Pattern LOG = Pattern.compile("[IWE]\\d{4} .*|Warning: .*");
 
+  public static final String REFUSED_CONNECTION =
+      "the API server does not answer: connection refused";
+
   /** How kubectl says it depends on what it wanted from the API server. */
   private static final Pattern REFUSED =
       Pattern.compile(
@@ -80,7 +83,7 @@ public final class Kubectl {
             .limit(10)
             .collect(Collectors.joining("; "));
     return isRefused(output)
-        ? "the API server does not answer: connection refused"
+        ? REFUSED_CONNECTION
         : text.isEmpty()
             ? "no output"
             : text.replaceFirst("^(error: |Error from server( \\(\\w+\\))?: )", "");

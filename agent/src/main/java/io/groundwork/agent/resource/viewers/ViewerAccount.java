@@ -25,14 +25,23 @@ public final class ViewerAccount {
    */
   public static @Nullable Account find(NodeView node) throws IOException {
     Account account = node.user(NAME);
-    if (account != null
-        && node.text("/etc/passwd", 4 << 20)
-            .lines()
-            .noneMatch(line -> line.startsWith(NAME + ":") && line.contains(":" + HOME + ":"))) {
+    if (account != null && !hasLine(node, "/etc/passwd", ".*:" + HOME + ":.*")) {
       throw new IOException(
           "the user " + NAME + " exists, with another home than " + HOME + ": remove that user");
     }
     return account;
+  }
+
+  /** Checks whether its shell, password or expiry was changed, as tools for hardening do. */
+  public static boolean isLocked(NodeView node) throws IOException {
+    return !hasLine(node, "/etc/passwd", ".*:/bin/sh")
+        || !hasLine(node, "/etc/shadow", "\\*(:[^:]*){5}::[^:]*");
+  }
+
+  private static boolean hasLine(NodeView node, String file, String rest) throws IOException {
+    return node.text(file, 4 << 20)
+        .lines()
+        .anyMatch(line -> line.startsWith(NAME + ":") && line.matches(NAME + ":" + rest));
   }
 
   /** Creates the account and its home, unless they exist. */
@@ -50,6 +59,8 @@ public final class ViewerAccount {
       AccountTools.run(
           node,
           List.of("useradd", "-r", "-M", "-g", NAME, "-d", HOME, "-s", "/bin/sh", "-p", "*", NAME));
+    } else if (isLocked(node)) {
+      AccountTools.run(node, List.of("usermod", "-s", "/bin/sh", "-p", "*", "-e", "", NAME));
     }
     return Objects.requireNonNull(node.user(NAME));
   }

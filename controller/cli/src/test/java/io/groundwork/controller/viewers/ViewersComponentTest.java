@@ -90,6 +90,14 @@ class ViewersComponentTest {
   }
 
   @Test
+  void oneKeyCannotHaveTwoNames() throws IOException {
+    withKey(cluster).set(KEYS + "ann", folder.resolve("monitor.pub").toString());
+
+    assertThat(cluster.validate("viewers").messages().toString())
+        .contains("ann and monitor have the same key");
+  }
+
+  @Test
   void theLoginGoesWithItsBlock() {
     assertThat(cluster.phases("viewers")).isEmpty();
 

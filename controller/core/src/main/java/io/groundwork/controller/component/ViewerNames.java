@@ -29,6 +29,10 @@ public final class ViewerNames {
     return add(Part.ADDRESS, address).add(Part.PORT, String.valueOf(port));
   }
 
+  public ViewerNames listener(String address, int port) {
+    return endpoint(address, port).add(Part.LISTENER, address + " " + port);
+  }
+
   public ViewerNames command(List<String> words) {
     return add(Part.COMMAND, ViewerScope.command(words));
   }

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.schmizz.sshj.common.Buffer;
-import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.common.SSHRuntimeException;
 
 /** A file with one public key in OpenSSH's format. */
 public final class PublicKeyFile {
@@ -43,9 +41,17 @@ public final class PublicKeyFile {
     }
     try {
       byte[] blob = Base64.getDecoder().decode(line.group(2));
-      KeyType type = KeyType.fromKey(new Buffer.PlainBuffer(blob).readPublicKey());
-      return type + " " + Base64.getEncoder().encodeToString(blob);
-    } catch (IllegalArgumentException | Buffer.BufferException | SSHRuntimeException e) {
+      // Not parsed as a key: sshj would choose its provider of ciphers before we have.
+      Buffer.PlainBuffer fields = new Buffer.PlainBuffer(blob);
+      String type = fields.readString();
+      for (int i = type.equals("ssh-ed25519") ? 1 : 2; i > 0; i--) {
+        var _ = fields.readBytes();
+      }
+      if (type.equals(line.group(1)) && fields.available() == 0) {
+        return type + " " + Base64.getEncoder().encodeToString(blob);
+      }
+      throw new IOException(file + " has a damaged key");
+    } catch (IllegalArgumentException | Buffer.BufferException e) {
       throw new IOException(file + " has a damaged key", e);
     }
   }

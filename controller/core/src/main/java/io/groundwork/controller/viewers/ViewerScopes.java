@@ -32,7 +32,14 @@ import java.util.stream.Stream;
 public final class ViewerScopes {
   /** The names that hold for the whole cluster. */
   private static final List<Part> SHARED =
-      List.of(Part.ADDRESS, Part.PORT, Part.VALUE, Part.CHROOT, Part.CONFIG_TOPIC, Part.NAMESPACE);
+      List.of(
+          Part.ADDRESS,
+          Part.PORT,
+          Part.LISTENER,
+          Part.VALUE,
+          Part.CHROOT,
+          Part.CONFIG_TOPIC,
+          Part.NAMESPACE);
 
   private final PlanContext planContext;
   private final Inventory inventory;

@@ -28,6 +28,7 @@ import io.groundwork.inventory.Problems;
 import io.groundwork.inventory.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,20 +66,32 @@ public final class ViewersComponent implements UsesLocalFiles, AccessControl {
     if (inventory.keys() == KeyAccess.ALL) {
       new SettingProblems(inventory, problems, NAME)
           .checkAll(
-              host -> files(inventory, host).entrySet().stream().flatMap(ViewersComponent::check),
+              host -> {
+                Map<String, String> names = new HashMap<>();
+                return files(inventory, host).entrySet().stream()
+                    .flatMap(each -> check(each, names));
+              },
               "keys");
     }
   }
 
-  private static Stream<Violation> check(Map.Entry<String, Path> viewer) {
+  private static Stream<Violation> check(
+      Map.Entry<String, Path> viewer, Map<String, String> namesByKey) {
     if (!viewer.getKey().matches("\\w[\\w-]{0,62}")) {
       return Stream.of(
           new Violation(
               "'" + viewer.getKey() + "' is no name of a viewer", "use letters, digits, - and _"));
     }
     try {
-      var _ = PublicKeyFile.read(viewer.getValue());
-      return Stream.of();
+      return Stream.ofNullable(
+              namesByKey.putIfAbsent(PublicKeyFile.read(viewer.getValue()), viewer.getKey()))
+          .map(other ->
+              new Violation(
+                  other
+                      + " and "
+                      + viewer.getKey()
+                      + " have the same key, so removing one would lock nobody out",
+                  "give each viewer a key of its own"));
     } catch (IOException e) {
       return Stream.of(new Violation(String.valueOf(e.getMessage()), PublicKeyFile.HINT));
     }

@@ -47,6 +47,7 @@ import io.groundwork.controller.fixture.RecordFiller;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +95,7 @@ class ViewerGuardTest {
               List.of(ROUTE),
               new ViewerNames()
                   .endpoint(HOST, 9095)
+                  .listener(HOST, 9091)
                   .command(List.of("timedatectl", "status"))
                   .add(Part.UNIT, UNIT)
                   .add(Part.DATA, DATA)
@@ -129,7 +131,7 @@ class ViewerGuardTest {
   }
 
   private boolean isAdmitted(NodeQuery<?> query) {
-    return shown(query, new Answer.Numeric(1)) instanceof Answer.Numeric;
+    return shown(query, new Answer.Text("")) instanceof Answer.Text;
   }
 
   private void seePod(String namespace) {
@@ -309,9 +311,35 @@ class ViewerGuardTest {
   }
 
   @Test
-  void theWholeStatusOfAPodIsRefusedBecauseItQuotesItsLog() {
-    assertThat(isAdmitted(new KubernetesQuery.Objects("pods", "", "", List.of(".status"), 1)))
+  void kubectlShowsNeitherItsErrorsNorTheStatusOfAnythingButAWorkload() {
+    List<String> columns = List.of(ObjectRow.KIND, ".metadata.labels.groundwork", ObjectRow.STATUS);
+    var query = new KubernetesQuery.ObjectsOfRelease("lb", "metallb", false, columns, 1);
+
+    assertThat(
+            shown(query, new Answer.Text("@object\tPod\t1.2.a.b\t{hunter2}\n@object\tJob\t\t{}\n")))
+        .isEqualTo(new Answer.Text("@object\tPod\t\t\n@object\tJob\t\t{}\n"));
+    assertThat(shown(query, new Answer.Failure(SECRET, true)).toString()).doesNotContain(SECRET);
+    assertThat(shown(new KubernetesQuery.HelmEnded("lb", 1), new Answer.Text(SECRET)))
+        .isEqualTo(new Answer.Text(ViewerScope.HIDDEN));
+  }
+
+  @Test
+  void aQueryCannotStartWorkWithoutBounds() {
+    var target = new PortResults.Target(HOST, 9095, PortResults.Protocol.TLS);
+
+    assertThat(isAdmitted(new PortResults.Query(Collections.nCopies(1000, target), 1))).isFalse();
+    assertThat(isAdmitted(new NodeQuery.Connect(HOST, 9095, Integer.MAX_VALUE))).isFalse();
+    assertThat(
+            isAdmitted(
+                new KubernetesQuery.Read(
+                    "/api/v1/namespaces/kube-system/pods/p/log?follow=true", 1)))
         .isFalse();
+  }
+
+  @Test
+  void aMembersPasswordIsSentOnlyToARecordedListener() {
+    assertThat(isAdmitted(new KafkaQuery.Registry("login:BROKER://10.0.0.1:9091", 1))).isTrue();
+    assertThat(isAdmitted(new KafkaQuery.Registry("login:BROKER://10.0.0.1:9095", 1))).isFalse();
   }
 
   @Test
@@ -380,14 +408,10 @@ class ViewerGuardTest {
                         "3.9.2",
                         Map.of("p", SECRET),
                         List.of(),
-                        null))),
-            new Answer.Text(SECRET));
+                        null))));
 
     String all =
-        answers.stream()
-            .map(each -> shown(new KubernetesQuery.HelmEnded("lb", 1), each))
-            .toList()
-            .toString();
+        answers.stream().map(each -> shown(new NodeQuery.Clock(1), each)).toList().toString();
 
     assertThat(all)
         .doesNotContain(SECRET)

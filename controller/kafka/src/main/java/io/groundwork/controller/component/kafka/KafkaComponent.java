@@ -310,9 +310,12 @@ public final class KafkaComponent
           .endpoint(each.address(), each.port())
           .endpoint(each.advertised(), each.advertisedPort());
     }
-    KeptListeners.of(host).stream()
-        .flatMap(kept -> Stream.concat(kept.bound().stream(), kept.advertised().stream()))
-        .forEach(each -> names.endpoint(each.on(host.address()).host(), each.port()));
+    // Also those of brokers that are away, which must not be refused after their return.
+    for (Host broker : planContext.inventory().with(Broker.NAME)) {
+      KeptListeners.of(broker).stream()
+          .flatMap(kept -> Stream.concat(kept.bound().stream(), kept.advertised().stream()))
+          .forEach(each -> names.listener(each.on(broker.address()).host(), each.port()));
+    }
     names
         .add(Part.CHROOT, Broker.settings(host).zookeeperPath())
         .add(Part.PATH, StartedProperties.requestAll(Broker.UNIT, Broker.PROPERTIES).path())

@@ -169,7 +169,7 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
     ControllerListener kept = Controllers.keptListener(host);
     if (kept != null) {
       List.of(kept.bound(), kept.advertised())
-          .forEach(each -> names.endpoint(each.on(host.address()).host(), each.port()));
+          .forEach(each -> names.listener(each.on(host.address()).host(), each.port()));
     }
   }
 

@@ -42,6 +42,7 @@ import io.groundwork.controller.component.kubernetes.WorkloadPhases;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.Problems;
 import java.util.ArrayList;
 import java.util.List;
@@ -261,7 +262,12 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
             INITIALIZATION));
     PulsarPods pods = new PulsarPods(controlPlane.name(), settings.namespace());
     return WorkloadPhases.phase(
-        planContext, NAME, "Release", controlPlane, resources, gates(pods, placement, values));
+        planContext,
+        NAME,
+        "Release",
+        controlPlane,
+        resources,
+        gates(pods, placement, values, planContext.inventory().keys()));
   }
 
   private static PulsarTokens tokens(PulsarSettings settings, PulsarValues values) {
@@ -280,9 +286,13 @@ public final class PulsarComponent implements KubernetesWorkload, InstalledValue
         settings.dedicated() ? List.of(PulsarValues.TAINT) : List.of());
   }
 
-  private static List<Gate> gates(PulsarPods pods, PodPlacement placement, PulsarValues values) {
+  private static List<Gate> gates(
+      PulsarPods pods, PodPlacement placement, PulsarValues values, KeyAccess keys) {
     Map<String, String> hosts = new TreeMap<>();
-    placement.hosts().forEach(host -> hosts.put(KubernetesCluster.nodeName(host), host.name()));
+    // A viewer may connect to a pod only from the host that has listed it.
+    if (keys != KeyAccess.NONE) {
+      placement.hosts().forEach(host -> hosts.put(KubernetesCluster.nodeName(host), host.name()));
+    }
     List<Gate> gates = new ArrayList<>();
     SERVICES.forEach(service -> gates.add(pods.ready(service)));
     gates.add(new BookiesWritable(pods, hosts));

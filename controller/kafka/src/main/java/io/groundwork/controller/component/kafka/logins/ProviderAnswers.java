@@ -16,6 +16,7 @@ import io.groundwork.controller.component.security.SecurityChecklist;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import io.groundwork.controller.report.Event.Finding;
 import io.groundwork.inventory.Host;
+import io.groundwork.inventory.KeyAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,9 @@ public record ProviderAnswers(BrokerLogins logins) implements Gate {
   /** Refuses restarts before the first change. It names only the first host, to save the waits. */
   public static List<Finding> risks(
       PlanContext planContext, List<Broker> restarting, NodeQueries nodeQueries) {
+    if (planContext.inventory().keys() == KeyAccess.NONE) {
+      return List.of(); // A viewer may not let a host fetch pages.
+    }
     Findings findings = new Findings();
     for (Broker broker : restarting.stream().limit(ASKED_FIRST).toList()) {
       if (findings.all().isEmpty() && StartedLogins.of(planContext, broker.host()).hasOAuth()) {
