@@ -174,7 +174,8 @@ class ViewerIT {
         HOST,
         "echo '# %1$s' | tee -a /etc/fstab /var/lib/groundwork/started/kafka.service/etc/{kafka/server.properties,systemd/system/kafka.service}"
             .formatted(CANARY));
-    String before = lab.fingerprint(HOST);
+    String files = "find /etc /opt /var/lib/groundwork -printf '%p %s %T@\\n' | sort | sha256sum";
+    String before = lab.asRoot(HOST, files);
     ViewerScope scope = scopeOf(HOST);
     Process process = session(monitor);
     var replies = new FrameReader<>(process.getInputStream(), Reply.class);
@@ -196,7 +197,7 @@ class ViewerIT {
     process.getOutputStream().close();
 
     assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(lab.fingerprint(HOST)).isEqualTo(before);
+    assertThat(lab.asRoot(HOST, files)).isEqualTo(before);
     lab.asRoot(
         HOST,
         "test ! -e /tmp/viewed; sed -i /%s/d /etc/fstab /var/lib/groundwork/started/kafka.service/etc/{kafka/server.properties,systemd/system/kafka.service}"
@@ -227,7 +228,8 @@ class ViewerIT {
     try {
       watch.awaitOutput(Pattern.compile("Healthy"));
       inventory.remove("/components/viewers/keys/ann");
-      assertThat(operator(2, "plan").out()).contains("viewer ann", "removed");
+      assertThat(Groundwork.run("plan", "-i", inventory.write().toString()).expectExit(2).out())
+          .containsPattern("viewer ann.*removed");
       operator(0, "install");
 
       assertThat(idle.waitFor(30, TimeUnit.SECONDS)).isTrue();
@@ -274,7 +276,9 @@ class ViewerIT {
           () -> operator(0, "console", "--out", folder.resolve("own.html").toString()),
           () -> operator(0, "logs", "--limit", HOST),
           () -> operator(0, "exec", "--limit", HOST, "--", "true"),
-          () -> operator(0, "kafka", "topics", "--list"),
+          () ->
+              Groundwork.run("kafka", "-i", inventory.write().toString(), "topics", "--list")
+                  .expectExit(0),
           () -> operator(0, "rebalance", "--yes"));
       assertThat(missing).doesNotExist();
     } finally {
