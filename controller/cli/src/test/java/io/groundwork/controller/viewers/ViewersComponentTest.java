@@ -137,6 +137,13 @@ class ViewersComponentTest {
   @Test
   void aViewerPlansACompanysClusterWithoutItsKeysCertificatesAndKeytabs() throws IOException {
     PlanContextBuilder running = withKey(company.running());
+    running.set(
+        "/components/metrics",
+        "{jmx_agent: {file: /agent.jar}, rules: "
+            + Files.writeString(
+                folder.resolve("rules.yaml"),
+                "{includeObjectNames: ['a:b=c'], rules: [{pattern: a}]}")
+            + "}");
     Inventory inventory = running.inventory().withKeys(KeyAccess.NONE);
     List<String> operators = gates(running.planContext());
     try (Stream<Path> files = Files.walk(folder)) {

@@ -26,6 +26,7 @@ import io.groundwork.controller.component.shared.setting.SettingRules;
 import io.groundwork.inventory.ComponentSchema;
 import io.groundwork.inventory.Host;
 import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.KeyAccess;
 import io.groundwork.inventory.Problem;
 import io.groundwork.inventory.Problems;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ public final class MetricsComponent implements UsesLocalFiles {
         .map(endpoint -> endpoint.metrics().setting())
         .distinct()
         .forEach(key -> settings.check(host -> conflict(inventory, host, key), key));
-    for (Host host : inventory.with(NAME)) {
+    for (Host host : inventory.keys() == KeyAccess.NONE ? List.<Host>of() : inventory.with(NAME)) {
       OwnRules.of(inventory, host).problems().forEach(each -> report(each, host, problems));
     }
   }
