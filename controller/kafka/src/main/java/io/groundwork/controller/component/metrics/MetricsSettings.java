@@ -24,7 +24,7 @@ public record MetricsSettings(
             see = "docs/guides/monitoring.md#metrics-of-kafka-and-zookeeper")
         AgentJar jmxAgent,
     @Setting(doc = "File with your own includeObjectNames and rules for the JMX agent.")
-        @OnChange(value = NO_RESTART, see = "docs/guides/monitoring.md#your-own-metrics")
+        @OnChange(value = NO_RESTART, see = "docs/reference/metrics.md#your-own-metrics")
         @Nullable String rules,
     @Setting(doc = "Port for the metrics of a broker.", value = "7071")
         @OnChange(value = RESTART, of = "kafka", note = "A port in use: refused.")

@@ -14,7 +14,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check VALUE_TYPE =
       Check.of(
           "value-type",
-          "a value of an installed release [would change its type](docs/guides/kubernetes-charts.md#types-of-values)");
+          "a value of an installed release [would change its type](docs/reference/kubernetes.md#types-of-a-charts-values)");
   public static final Check CONSOLE_LOCKED_OUT =
       Check.of(
               "console-locked-out",
@@ -23,7 +23,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check CONTROLLED_FIELD =
       Check.of(
           "controlled-field",
-          "warning: [a field keeps another value](docs/guides/kubernetes-manifests.md#who-owns-a-field) than the manifest's");
+          "warning: [a field keeps another value](docs/reference/kubernetes.md#who-owns-a-field-of-a-manifest) than the manifest's");
   public static final Check DELETED_CLAIMS =
       Check.of(
           "deleted-claims",
@@ -35,7 +35,7 @@ public final class WorkloadChecklist implements Checklist {
   public static final Check KEPT_FIELDS =
       Check.of(
           "kept-fields",
-          "warning: [a field stays](docs/guides/kubernetes-manifests.md#who-owns-a-field) although the manifest lacks it");
+          "warning: [a field stays](docs/reference/kubernetes.md#who-owns-a-field-of-a-manifest) although the manifest lacks it");
   public static final Check NODE_PORT =
       Check.of(
               "node-port",

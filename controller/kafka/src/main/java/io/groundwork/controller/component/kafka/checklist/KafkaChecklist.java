@@ -117,7 +117,7 @@ public final class KafkaChecklist implements Checklist {
   public static final Check VALUES_IN_FORCE =
       Check.of(
               "values-in-force",
-              "a broker or controller uses [another value than the inventory's](docs/guides/monitoring.md#values-in-force)")
+              "a broker or controller uses [another value than the inventory's](docs/reference/status.md#values-in-force)")
           .reportedBy("`plan`, `install`, `start`, `restart`, `verify`, `status`");
   public static final Check ZOOKEEPER_IN_USE =
       Check.of(

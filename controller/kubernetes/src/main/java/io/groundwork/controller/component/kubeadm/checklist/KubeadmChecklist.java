@@ -88,7 +88,7 @@ public final class KubeadmChecklist implements Checklist {
   public static final Check MANUAL_EDITS =
       Check.of(
               "manual-edits",
-              "an upgrade would drop [an edit by hand](docs/guides/kubernetes-upgrades.md#edits-by-hand)")
+              "an upgrade would drop [an edit by hand](docs/reference/kubernetes.md#edits-by-hand-in-an-upgrade)")
           .acceptableWith("kubeadm");
   public static final Check MODULE =
       Check.of("module/…", "the kernel lacks a module that Kubernetes needs").acceptable();
