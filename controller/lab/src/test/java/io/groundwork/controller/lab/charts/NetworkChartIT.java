@@ -56,7 +56,7 @@ class NetworkChartIT {
 
     inventory.remove(CLUSTER + "/manifests/cni").set(CLUSTER + "/network", chart);
     inventory.setVerbatim(EXTRA, "{tag: '1.10', rate: 0.50, configData: {enabled: false}}");
-    assertThat(run(0, "install")).contains("pods reach each other and DNS");
+    assertThat(run(0, "install", "-v")).contains("pods reach each other and DNS");
     assertAll(
         () ->
             assertThat(values())
