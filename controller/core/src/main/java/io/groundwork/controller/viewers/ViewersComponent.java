@@ -90,7 +90,7 @@ public final class ViewersComponent implements UsesLocalFiles, AccessControl {
                   other
                       + " and "
                       + viewer.getKey()
-                      + " have the same key, so removing one would lock nobody out",
+                      + " have the same key. If you removed one of them, the key could still log in",
                   "give each viewer a key of its own"));
     } catch (IOException e) {
       return Stream.of(new Violation(String.valueOf(e.getMessage()), PublicKeyFile.HINT));
