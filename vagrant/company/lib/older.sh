@@ -7,7 +7,7 @@ tenant=11111111-2222-3333-4444-555555555555
 older_install() {
   new_lab 1
   lab enter node1 sh -c "echo $company login.example.test >>/etc/hosts"
-  # The lab's options are for Java 17.
+  # The lab's options need Java 17 or later.
   lab enter node1 rm /etc/systemd/system/service.d/lab.conf /etc/systemd/system-generators/class-data-generator
   sed -e '/^hosts:/,$d' -e '/^  jdk:/,+2d' -e 's/^  zookeeper:/&\n    unprotected: [node1]/' hosts-zookeeper.yaml >site.yaml
   cat >>site.yaml <<END

@@ -5,12 +5,14 @@
 
 tarballs=${GROUNDWORK_TARBALLS:-$(dirname "$here")/tarballs/target}
 zookeeper='apache-zookeeper-*-bin.tar.gz' kafka_3='kafka_*-3.*.tgz' kafka_4='kafka_*-4.*.tgz'
+jdk_17='jdk-17*.tar.gz' jdk_25='jdk-[2-9]*.tar.gz'
 
 # Packs them with Maven where one is missing.
 tarballs_ready() {
-  local packer pattern missing=no
+  local packer pattern missing=no jdks=("$jdk_25")
   packer=$(dirname "$here")/tarballs/pack
-  for pattern in 'jdk-*.tar.gz' "$zookeeper" "$kafka_3" "$kafka_4"; do
+  ! compgen -G '/usr/lib/jvm/*-17-*/jmods' >/dev/null || jdks+=("$jdk_17")
+  for pattern in "${jdks[@]}" "$zookeeper" "$kafka_3" "$kafka_4"; do
     [ -n "$(newest "$pattern")" ] || missing=yes
   done
   [ "$missing" = yes ] || return 0
@@ -22,6 +24,9 @@ tarballs_ready() {
 newest() {
   find "$tarballs" -maxdepth 1 -name "$1" -printf '%f\n' 2>/dev/null | sort -V | tail -n 1
 }
+
+# Prints the pattern of the JDK for Kafka 3 and ZooKeeper. Without Java 17, they run on the newest with a warning.
+older_jdk() { if [ -n "$(newest "$jdk_17")" ]; then echo "$jdk_17"; else echo 'jdk-*.tar.gz'; fi; }
 
 # tarball_version NAME: of a tarball of Kafka or ZooKeeper.
 tarball_version() { sed -E 's/^[a-z_-]*(2\.1[23]-)?([0-9.]+[0-9]).*/\2/' <<<"$1"; }
@@ -88,7 +93,7 @@ has_controller() {
 
 # As above; and a broker that ended without a word is missed after 9 s instead of 18.
 zookeeper_components() {
-  component jdk 'jdk-*.tar.gz'
+  component jdk "$(older_jdk)"
   component zookeeper "$zookeeper" 256m
   component kafka "$kafka_3" 512m
   printf '    properties: {%s}\n' 'num.io.threads: 4, offsets.topic.num.partitions: 3, zookeeper.session.timeout.ms: 9000'

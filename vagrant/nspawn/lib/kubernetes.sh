@@ -15,7 +15,7 @@ kubernetes_programs() { "$programs_download" --path "${setting[kubernetes-versio
 # Prints the tarballs from which images are created.
 image_tarballs() {
   local pattern
-  for pattern in 'jdk-*.tar.gz' "$zookeeper" "$kafka_3" "$kafka_4"; do printf '%s\n' "$tarballs/$(newest "$pattern")"; done
+  for pattern in "$(older_jdk)" "$zookeeper" "$kafka_3" "$kafka_4"; do printf '%s\n' "$tarballs/$(newest "$pattern")"; done
 }
 
 # The name contains a digest of everything that the images are created from.

@@ -17,7 +17,7 @@ settings:
      zookeeper.download, zookeeper.sha256, zookeeper.sha512, kafka-connect.download, kafka-connect.sha256, kafka-connect.sha512,
      kafka.plugins.download, kafka.plugins.sha256, kafka.plugins.sha512,
      metrics.jmx_agent.download, metrics.jmx_agent.sha256, metrics.jmx_agent.sha512]
-  The lab packs only one JDK:
+  All worlds keep Java 17, on which each of their releases runs:
     [jdk.archive, jdk.package]
   They need a company's CA, OAuth provider, KDC or database:
     [security.certificates, security.oauth.*, security.kerberos.*, security.users.subject, kafka-connect.plugins.*]

@@ -212,6 +212,15 @@ public final class Lab implements AutoCloseable {
     return open(HostsYaml.read(directory().resolve("hosts.yaml")));
   }
 
+  /** Gives an inventory the lab's Java 17, for older releases of Kafka or of Groundwork. */
+  public HostsYaml onJava17(HostsYaml inventory) {
+    HostsYaml older = inventory();
+    for (String setting : List.of("/components/jdk/archive", "/components/jdk/sha512")) {
+      inventory.set(setting, older.get(setting));
+    }
+    return inventory;
+  }
+
   /** A lab with Kubernetes has Kafka only in pods. */
   private static HostsYaml open(HostsYaml inventory) {
     return inventory.get("/components/kafka/version").isEmpty()

@@ -10,21 +10,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.spi.ToolProvider;
 
-/** Builds a plug-in for the lab's brokers. Their Java is too old for the tests' own class files. */
+/**
+ * Builds a plug-in for the lab's brokers. Their Java may be too old for the tests' own class files.
+ */
 public final class PluginJar {
-  private static final String BROKERS_JAVA = "17";
+  private static final int OLDEST_JAVA = 17;
 
   private PluginJar() {}
 
   /** Compiles a class of this module into a jar, and writes its digest beside it. */
   public static Path pack(Path directory, Class<?> plugin) throws IOException {
+    return pack(directory, plugin, OLDEST_JAVA);
+  }
+
+  /** Builds the jar for one release of Java. */
+  public static Path pack(Path directory, Class<?> plugin, int java) throws IOException {
     Path source =
         Lab.sources()
             .resolve("controller/lab/src/test/java")
             .resolve(plugin.getName().replace('.', '/') + ".java");
     String classes = Files.createTempDirectory(directory, "classes").toString();
     Path jar = directory.resolve("reporter.jar");
-    run("javac", "--release", BROKERS_JAVA, "-proc:none", "-d", classes, source.toString());
+    run(
+        "javac",
+        "--release",
+        Integer.toString(java),
+        "-proc:none",
+        "-d",
+        classes,
+        source.toString());
     run("jar", "--create", "--file", jar.toString(), "-C", classes, ".");
     Files.writeString(
         directory.resolve("reporter.jar.sha256"),

@@ -57,6 +57,7 @@ class KafkaInstallIT {
     assertThat(tools.quorum().values())
         .containsExactlyInAnyOrder(
             "Observer", "Observer", "Observer", "Leader", "Follower", "Follower");
+    assertThat(UnitHistory.commandLine(lab, BROKER, "node1")).contains("/opt/jdk/25");
     tools.run("kafka-topics.sh", "--create --topic fresh");
     assertThat(tools.run("kafka-topics.sh", "--describe --topic fresh"))
         .contains("ReplicationFactor: 3")

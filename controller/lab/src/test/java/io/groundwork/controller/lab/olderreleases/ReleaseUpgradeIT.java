@@ -70,7 +70,7 @@ class ReleaseUpgradeIT {
   void anEncryptedClusterIsRecoveredBeforeAnyInstallAndItsClientsKeepTheirFiles(
       ReleasedVersion release) throws Exception {
     HostsYaml inventory =
-        lab.kafka4Inventory()
+        lab.onJava17(lab.kafka4Inventory())
             .set("/components/security/encryption", "required")
             .set("/components/security/authority", folder.resolve("authority").toString())
             .set("/components/security/users", USERS);

@@ -77,7 +77,7 @@ class CentOs7AdoptionIT {
     String address = ofLab.get("/hosts/node1/address");
     Path temurin = TemurinTarball.in(archives);
     Path kafka = Path.of(ofLab.get("/components/kafka/archive"));
-    Path debianJdk = Path.of(ofLab.get("/components/jdk/archive"));
+    Path debianJdk = Path.of(lab.inventory().get("/components/jdk/archive"));
     for (Path tarball : new Path[] {kafka, debianJdk}) {
       Files.createSymbolicLink(archives.resolve(tarball.getFileName()), tarball);
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Brings programs and text to a host with the C library of CentOS 7. The lab's own JDK, Debian
- * 12's, does not run there. Needs micromamba and Eclipse Temurin.
+ * Brings programs and text to a host with the C library of CentOS 7. The lab's JDK 17, Debian 12's,
+ * does not run there. Needs micromamba and Eclipse Temurin.
  */
 @Tag(Suite.PLATFORMS)
 @OnLab(own = true)
@@ -40,7 +40,8 @@ class OldLibraryIT {
 
   @Test
   void aJdkThatCannotRunIsRefusedForTheServices() {
-    HostsYaml inventory = host().set("/components/agent", "{runtime_jdk: " + temurin + "}");
+    HostsYaml inventory =
+        lab.onJava17(host()).set("/components/agent", "{runtime_jdk: " + temurin + "}");
 
     assertThat(Groundwork.install(inventory).expectExit(3).out())
         .contains("programs-fit", "needs glibc 2.34");

@@ -65,7 +65,8 @@ class LastReleaseIT {
   void anEncryptedClusterAndItsStandbyContinueWithoutARestartAndFailOver() throws Exception {
     MirrorSites sites = new MirrorSites(lab, folder);
     for (HostsYaml site : List.of(sites.prod, sites.standby)) {
-      site.set(SECURITY + "/encryption", "required")
+      lab.onJava17(site)
+          .set(SECURITY + "/encryption", "required")
           .set(USERS + "/admin", "{administrator: true}")
           .set("/components/kafka/topics/orders", "{partitions: 2}");
     }
@@ -107,7 +108,7 @@ class LastReleaseIT {
 
   @Test
   void anOpenClusterIsRepairedWithoutTheLineAndNeedsNoRestartWithIt() throws Exception {
-    HostsYaml inventory = lab.kafka4Inventory().remove(SECURITY);
+    HostsYaml inventory = lab.onJava17(lab.kafka4Inventory()).remove(SECURITY);
     released(inventory, "install").expectExit(0);
 
     try (KafkaLoad load = KafkaLoad.start(lab.brokers(), slow("open"))) {
@@ -134,7 +135,7 @@ class LastReleaseIT {
   @Test
   void aClusterWithBothLimitsClientsWithoutALoginAndLosesNoneOfTheirMessages() throws Exception {
     HostsYaml inventory =
-        lab.kafka4Inventory()
+        lab.onJava17(lab.kafka4Inventory())
             .set(SECURITY, "{encryption: both, users: {admin: {administrator: true}}}")
             .set(SECURITY + "/authority", folder.resolve("authority").toString());
     released(inventory, "install").expectExit(0);

@@ -64,7 +64,9 @@ class OldSourceIT {
   private void adoptTheSource() throws Exception {
     HandmadeBroker handmade = new HandmadeBroker(lab, folder);
     handmade.setUp(KafkaTarballs.withVersion(lab.inventory(), "2.8.2"));
-    sites = new MirrorSites(handmade.adopt(), MirrorSites.site(lab, "standby", "node2"), folder);
+    sites =
+        new MirrorSites(
+            handmade.adopt(), lab.onJava17(MirrorSites.site(lab, "standby", "node2")), folder);
     sites.run(sites.prod, "install").expectExit(0);
     source = new NumberedTopics(Map.of("bootstrap.servers", lab.brokers().get(0)));
     source.create("customers", OLD_COMPACTED);

@@ -40,7 +40,8 @@ class JavaPackageIT {
   void aClusterMovesToPackagesAndFollowsTheirUpdatesUnderLoad() throws Exception {
     lab.up("3", "--family", "debian,debian,rpm");
     HostsYaml inventory =
-        lab.kafka4Inventory().set("/components/kafka/properties/site.label", "'${host:name}'");
+        lab.onJava17(lab.kafka4Inventory())
+            .set("/components/kafka/properties/site.label", "'${host:name}'");
     String tarball = inventory.get("/components/jdk/archive");
     makePackages(tarball);
     Lab.NODES.forEach(this::offerPackages);

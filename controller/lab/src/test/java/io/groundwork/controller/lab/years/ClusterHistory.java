@@ -86,7 +86,7 @@ final class ClusterHistory {
   }
 
   private void install() throws Exception {
-    KafkaTarballs.withVersion(inventory, OLDEST);
+    KafkaTarballs.withVersion(lab.onJava17(inventory), OLDEST);
     run("install");
     try (TopicClients clients = new TopicClients(connection())) {
       clients.admin.createTopics(List.of(new NewTopic(FIRST, 1, (short) 3))).all().get();
