@@ -74,7 +74,8 @@ class_data_keep() {
     pid=$(inside "$1" systemctl show -p MainPID --value "$service")
     grep -qsF "/$version/lib" "$root/proc/$pid/cmdline" || continue
     grep -qsF "/opt/jdk/$jdk/" "$root/proc/$pid/cmdline" || continue
-    ! grep -qsF -- -javaagent: "$root/proc/$pid/cmdline" || continue
+    # Any jar beyond the tarball's has another date on each host, and an archive that names it would fit none.
+    ! grep -qsE -- '-javaagent:|/\*:' "$root/proc/$pid/cmdline" || continue
     # A JRE has no jcmd. Its services start without an archive.
     inside "$1" test -x /opt/jdk/current/bin/jcmd || continue
     [ "$made" = yes ] || cache_ready
