@@ -58,7 +58,9 @@
     <!-- What is configured wins over -DskipTests, so that must be asked for here. -->
     <skipTests>false</skipTests>
     <surefire.skip>${skipTests}</surefire.skip>
-    <analysis.skip>false</analysis.skip>
+    <!-- The profile checks changes these two. -->
+    <analysis.skip>true</analysis.skip>
+    <exhaustive.tests>**/DamagePairsTest.java</exhaustive.tests>
     <!-- The modules below controller/ share the samples and golden files in controller/src/test/resources. -->
     <tests.directory>${project.basedir}</tests.directory>
     <it.groups>main-job</it.groups>
@@ -416,8 +418,11 @@
           <skipTests>${surefire.skip}</skipTests>
           <forkCount>2</forkCount>
           <workingDirectory>${tests.directory}</workingDirectory>
-          <!-- The tests end before the optimizing compiler would pay. The property is that of ProxyLogin.allowForHttps. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.http.auth.tunneling.disabledSchemes= @{coverage.agent}</argLine>
+          <!--
+            The tests end before the optimizing compiler would pay. Without it, the code cache has only 48 MB, and Java collects
+            the whole heap to make room there. The property is that of ProxyLogin.allowForHttps.
+          -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn256m -Djdk.http.auth.tunneling.disabledSchemes= @{coverage.agent}</argLine>
           <environmentVariables>
             <!-- Every simulated plan would read the logs of this machine's real runs. -->
             <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
@@ -435,11 +440,12 @@
 
   <profiles>
     <profile>
-      <!-- The formatter. -Dquick leaves it out. -->
-      <id>format</id>
-      <activation>
-        <property><name>!quick</name></property>
-      </activation>
+      <!-- The formatter, the static analysis and the exhaustive unit tests, which together take minutes. .ci/run has them. -->
+      <id>checks</id>
+      <properties>
+        <analysis.skip>false</analysis.skip>
+        <exhaustive.tests>none</exhaustive.tests>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -457,17 +463,7 @@
       </build>
     </profile>
     <profile>
-      <!-- -Dquick, for the launcher and .ci/test: neither the formatter nor the static analysis. -->
-      <id>quick</id>
-      <activation>
-        <property><name>quick</name></property>
-      </activation>
-      <properties>
-        <analysis.skip>true</analysis.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- -Dsuite=NAME: the lab tests of a suite, without those that CI runs, and neither unit tests nor the static analysis. -->
+      <!-- -Dsuite=NAME: the lab tests of a suite, without those that CI runs, and no unit tests. -->
       <id>suite</id>
       <activation>
         <property><name>suite</name></property>
@@ -476,18 +472,17 @@
         <it.groups>${suite}</it.groups>
         <it.excludedGroups>main-job,ci</it.excludedGroups>
         <surefire.skip>true</surefire.skip>
-        <analysis.skip>true</analysis.skip>
       </properties>
     </profile>
     <profile>
-      <!-- What .ci/run tests: the same as without a profile, and the lab tests tagged for CI. One run shares the lab's states. -->
+      <!-- The main job, and the lab tests tagged for CI. One run shares the lab's states. -->
       <id>ci</id>
       <properties>
         <it.groups>main-job,ci</it.groups>
       </properties>
     </profile>
     <profile>
-      <!-- -Dit.test=MyIT: these lab tests, whatever their tags, and neither unit tests nor the static analysis. -->
+      <!-- -Dit.test=MyIT: these lab tests, whatever their tags, and no unit tests. -->
       <id>named-tests</id>
       <activation>
         <property><name>it.test</name></property>
@@ -496,11 +491,10 @@
         <it.groups/>
         <it.excludedGroups/>
         <surefire.skip>true</surefire.skip>
-        <analysis.skip>true</analysis.skip>
       </properties>
     </profile>
     <profile>
-      <!-- All tests. -->
+      <!-- All lab tests. -->
       <id>full</id>
       <properties>
         <it.groups/>

@@ -14,4 +14,4 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: "25", cache: maven}
-      - run: ./mvnw verify
+      - run: ./mvnw verify -Pchecks

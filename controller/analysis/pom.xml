@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
   <name>Groundwork static analysis</name>
   <description>
-    Runs Error Prone and NullAway on the sources of all modules. It depends on no module, so it runs beside their builds and tests.
+    With the profile checks, runs Error Prone and NullAway on the sources of all modules. It depends on no module, so it runs beside their builds and tests.
     In each module's own compiler, the analysis would be loaded and warmed up again, and would delay the next module.
   </description>
   <properties>

@@ -125,6 +125,17 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The first pattern is Surefire's default. -Dtest overrides both. -->
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${exhaustive.tests}</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -150,7 +150,7 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
 
   /** The results of commands, by the state in which they ran, for clusters with one inventory. */
   static final class Results {
-    private record Result(Ending ending, State after) {}
+    private record Result(Ending ending, List<Event> problems, State after) {}
 
     private final Map<List<Object>, Result> known = new HashMap<>();
   }
@@ -238,13 +238,30 @@ final class DamagedCluster extends DamagedHosts implements HostKeys {
     }
     Results.Result result =
         results.known.computeIfAbsent(
-            List.of(command, state()), key -> new Results.Result(simulate(command), state()));
+            List.of(command, state()),
+            key -> new Results.Result(simulate(command), problems(), state()));
+    scenario.events.clear();
+    scenario.events.addAll(result.problems());
     restore(result.after());
     return result.ending();
   }
 
-  /** Runs a command whatever the known results, so that the scenario has its events. */
-  Ending simulate(List<String> command) {
+  /**
+   * Runs a command line. With shared results, the scenario then has only its problems as events.
+   */
+  int exit(String commandLine) {
+    return run(List.of(commandLine.split(" "))).exit();
+  }
+
+  private List<Event> problems() {
+    return scenario.events(Event.class).stream()
+        .filter(event ->
+            event instanceof Event.Failed
+                || (event instanceof Finding found && found.advice() != null))
+        .toList();
+  }
+
+  private Ending simulate(List<String> command) {
     scenario.events.clear();
     scenario.forgetCancellation();
     scenario.exit = new ExitCodes(ExitCodes.WOULD_CHANGE);

@@ -72,7 +72,7 @@ class HungMembersTest {
   }
 
   private List<StatusLine> hungInStatus() {
-    var _ = cluster.simulate(List.of("status"));
+    var _ = cluster.exit("status");
     return cluster.scenario.events(ClusterStatus.class).get(0).lines().stream()
         .filter(line -> line.kind() == StatusKind.HUNG)
         .toList();

@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,9 @@ public final class PropertyDefinitions {
 
   /** The lines of the table, each with a line break before and after it. */
   private final String lines;
+
+  /** The definitions found so far, by name. Plans ask for the same names again for every host. */
+  private final Map<String, List<PropertyDefinition>> byName = new ConcurrentHashMap<>();
 
   private PropertyDefinitions(String lines) {
     this.lines = lines;
@@ -58,13 +63,17 @@ public final class PropertyDefinitions {
 
   /** Returns all definitions of a property, oldest first; none if no release has it. */
   List<PropertyDefinition> of(String name) {
+    return byName.computeIfAbsent(name, this::search);
+  }
+
+  private List<PropertyDefinition> search(String name) {
     List<PropertyDefinition> found = linesOf(name);
     int dot = name.lastIndexOf('.');
     while (found.isEmpty() && dot > 0) {
       found = linesOf(name.substring(0, dot) + ".*");
       dot = name.lastIndexOf('.', dot - 1);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Checks whether a value is a property's default in a release and in all later ones. */

@@ -59,6 +59,9 @@ public record KafkaLogging(KafkaProcess process, Host host, Facts facts) {
     File file = file(Broker.NAME);
     String unit = process.service() + ".service";
     String started = new InstalledMachine(facts).startedText(unit, file.path()).orElse("");
+    if (started.isEmpty() || started.equals(file.content())) {
+      return null;
+    }
     Map<String, String> former = levels(started, "");
     Map<String, String> wanted = levels(file.content(), "");
     if (former.equals(wanted) || !started.equals(text(levels(started, LogFile.ROOT)))) {
