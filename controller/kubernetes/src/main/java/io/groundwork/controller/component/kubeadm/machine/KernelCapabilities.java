@@ -7,6 +7,7 @@ import io.groundwork.controller.component.HostCheck;
 import io.groundwork.controller.component.kubeadm.checklist.KubeadmChecklist;
 import io.groundwork.controller.component.kubeadm.node.KernelRequirements;
 import io.groundwork.controller.component.kubeadm.node.KubeNode;
+import io.groundwork.controller.component.kubeadm.node.YamlValues;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;
 import java.util.List;
 import java.util.Map;
@@ -99,16 +100,30 @@ public final class KernelCapabilities {
     if (!kubeNode.minorVersion().needsCgroup2()) {
       return;
     }
+    HostCheck check = new HostCheck(findings, kubeNode.name(), KubeadmChecklist.CGROUP_VERSION);
+    String seen = "the system uses control groups of version 1";
+    String action =
+        "Boot with systemd.unified_cgroup_hierarchy=1 if the system supports it, or upgrade the system.";
+    boolean canOverride = kubeNode.minorVersion().hasCgroup1Override();
     if (kubeNode.has(KernelRequirements.CGROUP_2)) {
-      new HostCheck(findings, kubeNode.name(), KubeadmChecklist.CGROUP_VERSION)
-          .pass("control groups of version 2");
+      check.pass("control groups of version 2");
+    } else if (canOverride
+        && !YamlValues.of(kubeNode.settings().kubelet()).path("failCgroupV1").asBoolean(true)) {
+      AcceptedLimitations.reportLimitation(
+          findings,
+          kubeNode.host(),
+          KubeadmChecklist.PREFLIGHT.about("SystemVerification"),
+          seen,
+          "Kubernetes will drop them, and kubeadm reports them although failCgroupV1 is false",
+          action);
     } else {
-      new HostCheck(findings, kubeNode.name(), KubeadmChecklist.CGROUP_VERSION)
-          .error(
-              "the system uses control groups of version 1",
-              "the kubelet refuses them from Kubernetes 1.35 on",
-              "Boot with systemd.unified_cgroup_hierarchy=1 if the system supports it, upgrade the"
-                  + " system, or set a version below 1.35.");
+      check.error(
+          seen,
+          "the kubelet refuses them from Kubernetes 1.35 on",
+          action
+              + (canOverride
+                  ? " Until then, set kubeadm.kubelet: {failCgroupV1: false}."
+                  : " Until then, set an older version."));
     }
   }
 

@@ -117,6 +117,11 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
     return minor >= 35;
   }
 
+  /** Checks whether the kubelet is known to run on version 1 with {@code failCgroupV1: false}. */
+  public boolean hasCgroup1Override() {
+    return minor <= 37;
+  }
+
   /** Returns the oldest kernel that this version's system verification accepts. */
   public String oldestKernel() {
     return minor >= 34 ? OLDEST_KERNEL : supportedKernel();

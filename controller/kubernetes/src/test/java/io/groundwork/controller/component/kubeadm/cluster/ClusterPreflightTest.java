@@ -95,6 +95,25 @@ class ClusterPreflightTest {
         .containsExactly("E w1 cgroup-version: the system uses control groups of version 1");
   }
 
+  @Test
+  void controlGroupsOfVersion1WorkWithTheKubeletsOverrideUpTo137() {
+    cluster.set("/components/kubeadm/version", "1.37.4");
+    cluster.facts("cp1").file(KernelRequirements.CGROUP_2, "cpu memory\n");
+    cluster.set("/hosts/w1/kubeadm/kubelet", "{failCgroupV1: true}");
+    assertThat(onlyError()).contains("set kubeadm.kubelet: {failCgroupV1: false}");
+
+    cluster.set("/hosts/w1/kubeadm/kubelet", "{failCgroupV1: false}");
+    assertThat(onlyError()).contains("hosts.w1.accept: [preflight/SystemVerification]");
+
+    cluster.set("/hosts/w1/accept", "[preflight/SystemVerification]");
+    assertThat(findings())
+        .containsExactly(
+            "W w1 preflight/SystemVerification: the system uses control groups of version 1");
+
+    cluster.set("/components/kubeadm/version", "1.38.0");
+    assertThat(onlyError()).contains("set an older version").doesNotContain("failCgroupV1");
+  }
+
   private String onlyError() {
     var errors = FindingText.errors(cluster.preflight("kubeadm"));
     assertThat(errors).hasSize(1);
