@@ -67,7 +67,9 @@ record StarterKubernetes(boolean hasCgroup1, String arch) {
     return hasCgroup1
         ? older + "   # past its end of life, but later series need control groups of version 2"
         : KubernetesMinorVersion.suggested()
-            + "   # Groundwork is tested up to 1.34; a stock EL7 or EL8 needs "
+            + "   # Groundwork is tested up to "
+            + KubernetesMinorVersion.TESTED
+            + "; a stock EL7 or EL8 needs "
             + older;
   }
 

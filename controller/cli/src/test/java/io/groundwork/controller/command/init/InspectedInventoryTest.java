@@ -313,6 +313,7 @@ class InspectedInventoryTest {
     machine(STOCK);
     assertThat(text("kubeadm"))
         .contains("version: " + KubernetesMinorVersion.suggested())
+        .contains("tested up to 1.37;")
         .doesNotContain("helm");
     machine(STOCK + "; cgroup 1");
     assertThat(text("kubeadm")).contains("version: 1.34.13   # past its end of life");

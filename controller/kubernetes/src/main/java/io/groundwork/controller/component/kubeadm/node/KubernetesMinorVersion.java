@@ -49,8 +49,8 @@ public record KubernetesMinorVersion(int minor, int lastPatch, String pause) {
   /** The release for new clusters with control groups of version 1, as on a stock EL8. */
   public static final String SUGGESTED_FOR_CGROUP_1 = "1.34.13";
 
-  /** The newest series whose programs have run; docs/limits.md says how far. */
-  private static final String TESTED = "1.37";
+  /** The newest series that has run on nodes; docs/limits.md says how far. */
+  public static final String TESTED = "1.37";
 
   public static final String OLDEST_KERNEL = "3.10";
   public static final String OLDEST = "1." + KNOWN.get(0).minor();
