@@ -431,6 +431,8 @@
           </environmentVariables>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            <!-- A plan with TLS reads a jar of the installation. -->
+            <groundwork.home>src/test/resources/home</groundwork.home>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

@@ -20,7 +20,7 @@ class FrozenSourcesTest {
     }
     assertThat(HexFormat.of().formatHex(digest.digest()))
         .as(
-            "Brokers load an edit only under a new LoginJar.PATH. Name that restart in CHANGELOG.md")
+            "Members load an edit only under a new name of its jar, in LoginJar or KeyRefusal. Name that restart in CHANGELOG.md")
         .isEqualTo("ebcae3416000d1871b5ea7c898a9976f7851a0bf922b88a6294c6120b39ee768");
   }
 }

@@ -16,7 +16,7 @@ public enum RecordKind {
   GATES("gates", 1),
   FOUND("found", 1),
   CREDENTIALS("credentials", 2),
-  RETIRED_KEYS("retired-keys", 1),
+  RETIRED_KEYS("retired-keys", 2),
   DATA("data", 1),
   DATA_OFFSETS("data-offsets", 1),
   DATA_CHECKPOINTS("data-checkpoints", 1),

@@ -69,6 +69,11 @@ public interface MemberComponent extends ClusteredComponent {
     return false;
   }
 
+  /** Checks whether its members can refuse the key of one host, without new keys for all. */
+  default boolean refusesSingleKeys(Inventory inventory) {
+    return false;
+  }
+
   /** Returns the line that names the service's key; null if it gets no keys. */
   @Nullable FileLines keyLine();
 

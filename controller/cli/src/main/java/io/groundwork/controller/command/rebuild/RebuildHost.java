@@ -119,7 +119,7 @@ final class RebuildHost {
   private void run(ChangeReview review, PlanContext reached) {
     ReviewedChange<Rebuild> reviewed =
         review.require(
-            reached,
+            HostKeyRetirement.withNewKey(reached, host),
             hosts ->
                 new Rebuild(
                     new Planner(context).plan(phases(hosts), hosts),
@@ -219,6 +219,7 @@ final class RebuildHost {
         gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
     confirmed.forgetData(lost.all());
     keys.record();
+ keys.lockOutEarly();
     if (!isThrottled()) {
       resumeCopy(plan);
     }

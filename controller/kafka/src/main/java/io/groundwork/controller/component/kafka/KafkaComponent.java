@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
@@ -146,6 +147,11 @@ public final class KafkaComponent
   @Override
   public boolean keepsListeners(Host host) {
     return KeptListeners.of(host).isPresent();
+  }
+
+  @Override
+  public boolean refusesSingleKeys(Inventory inventory) {
+    return KeyRefusal.isPossible(inventory);
   }
 
   @Override

@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.FactRequest.FileLines;
@@ -87,6 +88,11 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
   @Override
   public boolean keepsListeners(Host host) {
     return Controllers.keptListener(host) != null;
+  }
+
+  @Override
+  public boolean refusesSingleKeys(Inventory inventory) {
+    return KeyRefusal.isPossible(inventory);
   }
 
   @Override

@@ -33,15 +33,18 @@ public final class ClusterKeys {
   private final List<Host> members;
   private final List<Started> started = new ArrayList<>();
   private final RetiredKeys retired;
+  private final RefusedKeys refused;
   private final KeyStage stage;
 
-  private record Started(Host host, String service, StartedKeys keys) {}
+  record Started(Host host, String service, StartedKeys keys) {}
 
   /** Why members must stop accepting keys. */
   public enum Reason {
     /** The inventory asks for it. */
     RENEWAL("the keys from before security.renewal was raised are still valid"),
     HOST_LEFT("the old key of a host that was removed or rebuilt is still valid"),
+    /** Only some services must restart: they use a retired key, or do not read the list yet. */
+    SINGLE_KEY(HOST_LEFT.text),
     FIRST_TIME(
         "all keys that the cluster ever had are still valid, also those of former hosts and users"),
     UNFINISHED("the old keys are still valid, because their retirement has not finished");
@@ -68,6 +71,7 @@ public final class ClusterKeys {
       }
     }
     this.retired = RetiredKeys.of(planContext);
+    this.refused = new RefusedKeys(planContext, retired, started);
     // The most advanced stage, so that an interrupted rolling restart continues.
     this.stage =
         started.stream()
@@ -84,12 +88,16 @@ public final class ClusterKeys {
     return stage;
   }
 
+  RefusedKeys refused() {
+ return refused;
+}
+
   /** Encryption that is switched on again must not return to a generation that was retired. */
   private KeyStage firstStage() {
     CredentialRecord record = CredentialRecord.of(planContext);
     return new KeyStage(
         new KeyGeneration(
-            Math.max(retired.generation() + 1, record.generation()),
+            Math.max(retired.lastGeneration() + 1, record.generation()),
             Math.max(Credentials.listedRenewal(planContext.inventory()), record.renewal())),
         null);
   }
@@ -101,7 +109,7 @@ public final class ClusterKeys {
 
   /** A host from another cluster may have recorded a higher generation than this one has had. */
   private KeyGeneration generationAfter(int number) {
-    return new KeyGeneration(Math.max(number, retired.generation()) + 1, highestRenewal());
+    return new KeyGeneration(Math.max(number, retired.lastGeneration()) + 1, highestRenewal());
   }
 
   /**
@@ -130,17 +138,37 @@ public final class ClusterKeys {
 
   /** Returns the lines that the unit of a service with encrypted connections needs. */
   public List<String> unitLines(Host host, String service) {
+    return stage.equals(KeyStage.DIRECT) ? List.of() : List.of(planned(host, service).line());
+  }
+
+  /** Returns the keys that a service has. One that need not restart keeps those of its start. */
+  StartedKeys planned(Host host, String service) {
     if (stage.equals(KeyStage.DIRECT)) {
-      return List.of();
+      return new StartedKeys(stage, renewal(host), 1, false);
     }
-    int renewal =
+    StartedKeys own =
         withPresentKeys()
             .filter(each -> each.host().name().equals(host.name()))
             .filter(each -> each.service().equals(service))
-            .map(each -> each.keys().renewal())
+            .map(Started::keys)
             .findFirst()
-            .orElse(renewal(host));
-    return List.of(new StartedKeys(stage, renewal).line());
+            .orElse(null);
+    return own != null && own.stage().equals(stage)
+        ? new StartedKeys(stage, own.renewal(), own.number(), own.readsList() && canReadList(service))
+        : newest(host, service, stage, own == null ? renewal(host) : own.renewal());
+  }
+
+  private StartedKeys newest(Host host, String service, KeyStage in, int renewal) {
+    return new StartedKeys(in, renewal, refused.presentNumber(host.name()), canReadList(service));
+  }
+
+  private boolean canReadList(String service) {
+    return EncryptedServices.refusesSingleKeys(planContext.inventory(), service);
+  }
+
+  /** Checks whether keys of single hosts are retired in a generation that members accept. */
+  boolean hasSingleKeys() {
+    return !started.isEmpty() && retired.numberedIn() >= Math.max(1, stage.oldest().number());
   }
 
   private Stream<Started> withPresentKeys() {
@@ -159,10 +187,36 @@ public final class ClusterKeys {
         || withPresentKeys().anyMatch(each -> each.keys().renewal() < renewal(each.host()))) {
       return Reason.RENEWAL;
     }
-    if (retired.generation() >= stage.used().number()) {
+    boolean hasLostKey = retired.numberedIn() >= stage.used().number();
+    if (retired.generation() >= stage.used().number()
+        || (hasLostKey && !services().stream().allMatch(this::canReadList))) {
       return Reason.HOST_LEFT;
     }
-    return stage.former() != null || isRestarting() ? Reason.UNFINISHED : null;
+    if (stage.former() != null || isRestarting()) {
+      return Reason.UNFINISHED;
+    }
+    return hasLostKey && !hostsToRestart().isEmpty() ? Reason.SINGLE_KEY : null;
+  }
+
+  /** Returns the hosts with a service that uses a retired key, or reads no list of refused keys. */
+  List<String> hostsToRestart() {
+    return started.stream()
+        .filter(each -> !each.keys().equals(newest(each.host(), each.service(), stage, each.keys().renewal())))
+        .map(each -> each.host().name())
+        .distinct()
+        .toList();
+  }
+
+  /** Checks whether the members that were reached refuse all retired keys. */
+  public boolean areRetiredKeysRefused() {
+    return due() == null && outdatedLists().isEmpty();
+  }
+
+  /** Returns the lists that lack a retired key, with the content that they need, by host. */
+  Map<String, List<Resource>> outdatedLists() {
+    return hasSingleKeys() && SecuritySettings.wanted(planContext.inventory()).isEncrypted()
+        ? refused.outdatedLists()
+        : Map.of();
   }
 
   /** Checks whether some services have not restarted into the present stage yet. */
@@ -181,14 +235,11 @@ public final class ClusterKeys {
    */
   public PlanContext nextStage() {
     KeyGeneration used = stage.used();
+    boolean keepsGeneration = due() == Reason.SINGLE_KEY;
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
     for (Started each : started) {
       StartedKeys next =
-          acceptsFormer()
-              ? new StartedKeys(new KeyStage(used, null), each.keys().renewal())
-              : new StartedKeys(
-                  new KeyStage(generationAfter(used.number()), used),
-                  renewalOfNextKey(each.host()));
+          acceptsFormer() || keepsGeneration ? newest(each.host(), each.service(), new KeyStage(used, null), each.keys().renewal()) : newest(each.host(), each.service(), new KeyStage(generationAfter(used.number()), used), renewalOfNextKey(each.host()));
       facts.computeIfPresent(each.host().name(), (name, own) -> next.in(own, each.service()));
     }
     return planContext.withFacts(facts);
@@ -215,31 +266,45 @@ public final class ClusterKeys {
 
   /** Checks whether a host has keys that no earlier removal has retired. */
   public boolean areHeldBy(Host host) {
-    // The record of its last start outlives a removal, so only a newer generation counts.
+    // The record of its last start outlives a removal, so only a newer key counts.
     boolean hasReturned =
         started.stream()
             .filter(each -> each.host().name().equals(host.name()))
-            .anyMatch(each -> each.keys().stage().used().number() > retired.generation());
+            .filter(each -> each.keys().stage().used().number() > retired.generation())
+            .anyMatch(each -> each.keys().number() >= refused.presentNumber(host.name()));
     return !EncryptedServices.of(host).isEmpty()
         && (hasReturned || !retired.removed().contains(host.name()));
   }
 
-  /**
-   * Returns the record that the present keys must be retired, for every member.
-   *
-   * @param removed the hosts that leave for good
-   */
-  public Resource retirementRecord(Set<String> removed) {
+  /** Returns the members' record that a host has left for good, with its key. */
+  public Resource removalRecord(String host) {
     Set<String> all = new TreeSet<>(retired.removed());
-    all.addAll(removed);
-    return new RetiredKeys(Math.max(retired.generation(), stage.used().number()), all).file();
+    all.add(host);
+    return withoutKeyOf(host).withRemoved(all).file();
+  }
+
+  /** Returns a context in which a host's key is retired, so that its services get the next one. */
+  public PlanContext withNextKey(String host) {
+    String record = withoutKeyOf(host).file().content();
+    Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
+    facts.replaceAll((_, own) -> StartedKeys.withText(own, RetiredKeys.REQUEST, record));
+    return planContext.withFacts(facts);
+  }
+
+  private RetiredKeys withoutKeyOf(String host) {
+    return retired.withNumber(host, refused.presentNumber(host) + 1, stage.used().number());
+  }
+
+  /** Returns the record of all that is retired in this context. */
+  public Resource record() {
+    return retired.file();
   }
 
   /** Returns the record without removed hosts that are members again; empty if there are none. */
   public Optional<Resource> recordWithoutMembers() {
     Set<String> absent = new TreeSet<>(retired.removed());
     return absent.removeAll(Set.copyOf(members()))
-        ? Optional.of(new RetiredKeys(retired.generation(), absent).file())
+        ? Optional.of(retired.withRemoved(absent).file())
         : Optional.empty();
   }
 
@@ -252,6 +317,14 @@ public final class ClusterKeys {
               reason.text(),
               "members refuse them only after rolling restarts",
               "Run install, which carries them out.");
+    } else {
+      for (String host : outdatedLists().keySet()) {
+        new HostCheck(findings, host, SecurityChecklist.RETIRED_KEYS)
+            .warning(
+                Reason.HOST_LEFT.text(),
+                "this host's list of refused keys lacks it",
+                "Run install, which completes the list without a restart.");
+      }
     }
   }
 }

@@ -53,4 +53,9 @@ final class EncryptedServices {
     return new FileLines(
         ServiceStartRecord.copyPath(service + ".service", line.path()), line.beginning());
   }
+
+  static boolean refusesSingleKeys(Inventory inventory, String service) {
+    return MemberComponent.ALL.stream()
+        .anyMatch(each -> each.schema().name().equals(service) && each.refusesSingleKeys(inventory));
+  }
 }

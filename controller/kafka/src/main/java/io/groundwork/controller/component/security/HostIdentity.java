@@ -48,6 +48,17 @@ public record HostIdentity(String service) {
         : "/etc/" + service + "/accepted.pem";
   }
 
+  /** Returns the path of the list of single keys that the service refuses. */
+  public String refusedPath() {
+    return RefusedKeys.path(service);
+  }
+
+  /** Checks whether the service reads that list. An older one does so after the next lock-out. */
+  public boolean readsRefusedKeys(PlanContext planContext, Host host) {
+    return host.has(SecuritySettings.NAME)
+        && ClusterKeys.of(planContext).planned(host, service).readsList();
+  }
+
   private static Authorities authorities(Inventory inventory) {
     return AuthorityFolder.of(inventory).authorities();
   }
@@ -81,8 +92,8 @@ public record HostIdentity(String service) {
     KafkaTrust trust = KafkaTrust.of(planContext);
     Authorities authorities = trust.authorities();
     try {
-      HostCertificate certificate = trust.issue(subject(host, names), Instant.now());
-      List<Resource> files = new ArrayList<>();
+      HostCertificate certificate = trust.issue(subject(planContext, host, names), Instant.now());
+ List<Resource> files = new ArrayList<>();
       files.add(
           new File(
               keyPath(),
@@ -107,6 +118,9 @@ public record HostIdentity(String service) {
                 + String.join("", trust.accepted(host, service, Instant.now()));
         files.add(new File(acceptedPath(planContext), text, "root", group, "0644", false));
       }
+      if (readsRefusedKeys(planContext, host)) {
+        files.add(ClusterKeys.of(planContext).refused().file(host, service));
+      }
       return files;
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + host.name(), e);
@@ -114,9 +128,9 @@ public record HostIdentity(String service) {
   }
 
   /** Returns the SHA-256 of a host's certificate, in hex. */
-  public static String fingerprint(PlanContext planContext, Host host, List<String> names) {
+  public String fingerprint(PlanContext planContext, Host host, List<String> names) {
     try {
-      return KafkaTrust.of(planContext).issue(subject(host, names), Instant.now()).fingerprint();
+      return KafkaTrust.of(planContext).issue(subject(planContext, host, names), Instant.now()).fingerprint();
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + host.name(), e);
     }
@@ -143,6 +157,14 @@ public record HostIdentity(String service) {
     properties.put("ssl.truststore.type", "PEM");
     properties.put("ssl.truststore.location", trusted);
     return properties;
+  }
+
+  /** Returns the host with the number of the key that the service has. */
+  private Subject subject(PlanContext planContext, Host host, List<String> names) {
+    Subject first = subject(host, names);
+    int number = ClusterKeys.of(planContext).planned(host, service).number();
+    return new Subject(
+        RefusedKeys.commonName(host.name(), number), HOSTS, first.addresses(), first.renewal());
   }
 
   /** Returns a host with its own name and address, and further names. */

@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.security;
+import io.groundwork.controller.report.Format;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
@@ -43,16 +44,26 @@ public final class HostKeyRetirement {
     if (!ClusterKeys.of(all).areHeldBy(host)) {
       return new HostKeyRetirement(others, rest, null);
     }
-    Resource record = ClusterKeys.of(rest).retirementRecord(Set.of(host.name()));
-    return new HostKeyRetirement(others, rest, record).announce(host);
+    Resource record = ClusterKeys.of(rest).removalRecord(host.name());
+    return new HostKeyRetirement(others, rest, record).announce(ClusterKeys.of(rest).withNextKey(host.name()), host);
   }
 
-  /** Plans the retirement for a host that is installed again, and announces the restarts. */
+  /** Returns the context in which a host that is installed again gets a new key. */
+  public static PlanContext withNewKey(PlanContext all, Host host) {
+    ClusterKeys keys = ClusterKeys.of(all);
+    return keys.members().contains(host.name()) ? keys.withNextKey(host.name()) : all;
+  }
+
+  /**
+   * Plans the retirement for a host that is installed again, and announces any restarts.
+   *
+   * @param all the result of {@link #withNewKey}
+   */
   public static HostKeyRetirement ofRebuilt(RunControl context, PlanContext all, Host host) {
     warnOfPasswords(context, all, host);
     ClusterKeys keys = ClusterKeys.of(all);
     return keys.members().contains(host.name())
-        ? new HostKeyRetirement(context, all, keys.retirementRecord(Set.of())).announce(host)
+        ? new HostKeyRetirement(context, all, keys.record()).announce(all, host)
         : new HostKeyRetirement(context, all, null);
   }
 
@@ -72,10 +83,10 @@ public final class HostKeyRetirement {
     }
   }
 
-  private HostKeyRetirement announce(Host host) {
+  /** @param retired a context in which the key is retired */
+ private HostKeyRetirement announce(PlanContext retired, Host host) {
     if (SecuritySettings.wanted(members.inventory()).isEncrypted()) {
-      retirement.note(
-          "at the end, two rolling restarts of all members lock out the old key of " + host.name());
+      retirement.note(cost(ClusterKeys.of(retired), host));
     } else {
       retirement.note(
           "any key that "
@@ -83,6 +94,17 @@ public final class HostKeyRetirement {
               + " had is retired; encryption is off, so no member restarts for that");
     }
     return this;
+  }
+
+  private static String cost(ClusterKeys keys, Host host) {
+    String key = "the old key of " + host.name();
+    
+    return switch (keys.due()) {
+      case null -> "the members lock out " + key + " without a restart";
+      case SINGLE_KEY ->
+          "at the end, one rolling restart locks out " + key + ", on " + Format.shortList(keys.hostsToRestart());
+      default -> "at the end, two rolling restarts of all members lock out " + key;
+    };
   }
 
   /** Checks whether the host has a key to retire. */
@@ -94,6 +116,13 @@ public final class HostKeyRetirement {
   public void record() {
     if (record != null) {
       retirement.planRecord(members, record).apply();
+    }
+  }
+
+  /** Locks the key of a wiped machine out at once, where that needs no restart. */
+  public void lockOutEarly() {
+    if (record != null) {
+      retirement.writeLists(members);
     }
   }
 

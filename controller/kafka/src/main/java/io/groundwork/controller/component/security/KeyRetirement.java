@@ -1,4 +1,6 @@
 package io.groundwork.controller.component.security;
+import java.util.TreeSet;
+import java.util.TreeMap;
 
 import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaAccounts;
@@ -26,9 +28,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes members refuse retired keys of hosts, with two rolling restarts. In the first, every host
- * gets a new key; in the second, members stop accepting the old ones. A run that was interrupted
- * continues from what the members were started with.
+ * Makes members refuse retired keys of hosts. A single key joins their {@link RefusedKeys}. All keys,
+ * or one where a member cannot read such a list, take two rolling restarts: in the first, every
+ * host gets a new key; in the second, members stop accepting the old ones. A run that was
+ * interrupted continues from what the members were started with.
  *
  * <p>Restarts that would interrupt clients are left to a later install, with a warning. Only a
  * higher security.renewal is refused then, like every edit of the inventory that needs a restart.
@@ -40,6 +43,10 @@ public final class KeyRetirement implements LiveStages {
   private static final String SECOND =
       "second rolling restart to lock old keys out: members stop accepting them";
 
+  private static final String SINGLE =
+      "locking an old key out restarts the members that still use it, or that read no list of refused keys yet";
+  private static final String LISTS = "the members add the old key to their lists of refused keys";
+
   /** Stands for the second restart until the first has ended. */
   private static final Stage EXPECTED_SECOND =
       Stage.live(Timing.FOLLOW_UP, SECOND, Set.of(), () -> {});
@@ -47,6 +54,7 @@ public final class KeyRetirement implements LiveStages {
   private final RunControl run;
   private boolean hasBegun;
   private boolean hasRecorded;
+  private Map<String, List<Resource>> writtenLists = Map.of();
 
   /** Why the restarts cannot happen now, and what the user can do. */
   private record Obstacle(String why, String action) {}
@@ -75,13 +83,21 @@ public final class KeyRetirement implements LiveStages {
       return present;
     }
     hasBegun = true;
-    note(keys.acceptsFormer() ? SECOND : FIRST);
+    note(nextRestart(keys));
     return next;
+  }
+
+  private static String nextRestart(ClusterKeys keys) {
+    if (keys.due() == Reason.SINGLE_KEY) {
+      return SINGLE;
+    }
+    return keys.acceptsFormer() ? SECOND : FIRST;
   }
 
   @Override
   public List<Stage> expect(PlanContext target, Collection<Resource> drifted, long bytesPerSecond) {
     List<Stage> stages = new ArrayList<>(returnedHosts(target));
+ stages.addAll(lists(target));
     if (hasBegun && ClusterKeys.of(target).acceptsFormer()) {
       stages.add(EXPECTED_SECOND);
     }
@@ -93,11 +109,12 @@ public final class KeyRetirement implements LiveStages {
     if (timing != Timing.FOLLOW_UP) {
       return List.of();
     }
-    List<Stage> record = returnedHosts(present);
-    return record.isEmpty() && hasBegun ? restarts(present) : record;
+    List<Stage> files = new ArrayList<>(returnedHosts(present));
+    files.addAll(lists(present));
+    return files.isEmpty() && hasBegun ? restarts(present) : files;
   }
 
-  /** Carries out all rolling restarts that are due, unless they would change anything else. */
+  /** Completes the lists, and carries out the restarts that are due unless they change more. */
   public void lockOut(PlanContext planContext) {
     if (!SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
       return;
@@ -105,8 +122,13 @@ public final class KeyRetirement implements LiveStages {
     PlanContext present = run.refreshFacts(planContext);
     ClusterKeys keys = ClusterKeys.of(present);
     Reason reason = keys.due();
-    if (reason != null
-        && !isPostponed(reason, absentMembers(keys, present))
+    writeLists(present);
+    if (reason == null) {
+      reportLists(keys, present);
+      return;
+    }
+    present = writtenLists.isEmpty() ? present : run.refreshFacts(present);
+    if (!isPostponed(reason, absentMembers(keys, present))
         && !isPostponed(reason, otherChanges(keys, present))) {
       hasBegun = true;
       hasRecorded = true;
@@ -155,6 +177,43 @@ public final class KeyRetirement implements LiveStages {
     return List.of(Stage.live(Timing.FOLLOW_UP, text, Set.of(), write));
   }
 
+  private List<Stage> lists(PlanContext present) {
+    Map<String, List<Resource>> files = changeableLists(present);
+    return files.isEmpty() || files.equals(writtenLists)
+        ? List.of()
+        : List.of(Stage.live(Timing.FOLLOW_UP, LISTS, files.keySet(), () -> writeLists(present)));
+  }
+
+  private Map<String, List<Resource>> changeableLists(PlanContext present) {
+    ClusterKeys keys = ClusterKeys.of(present);
+    Map<String, List<Resource>> files = new TreeMap<>(keys.outdatedLists());
+    files.keySet().retainAll(run.changeableHosts());
+    return run.selectedComponents().containsAll(keys.services()) ? files : Map.of();
+  }
+
+  /** Completes the lists of refused keys on the members that this run may change. */
+  void writeLists(PlanContext present) {
+    writtenLists = changeableLists(present);
+    if (!writtenLists.isEmpty()) {
+      run.plan(present, List.of(new Phase(COMPONENT, "Lock out", writtenLists))).finish();
+    }
+  }
+
+  private void reportLists(ClusterKeys keys, PlanContext before) { if (!keys.hasSingleKeys()) { return; }
+    Set<String> behind = new TreeSet<>(keys.outdatedLists().keySet());
+    behind.removeAll(writtenLists.keySet());
+    keys.members().stream().filter(host -> !before.facts().containsKey(host)).forEach(behind::add);
+    if (behind.isEmpty()) {
+      note("members refuse the old keys now, without a restart");
+    } else {
+      warn(
+          Reason.HOST_LEFT,
+          new Obstacle(
+              "this run could not give the list of refused keys to " + Format.shortList(List.copyOf(behind)),
+              "Run install when all hosts can be reached. It needs no restart for this."));
+    }
+  }
+
   private List<Stage> restarts(PlanContext present) {
     ClusterKeys keys = ClusterKeys.of(present);
     Reason reason = keys.due();
@@ -178,10 +237,10 @@ public final class KeyRetirement implements LiveStages {
     } else if (isPostponed(reason, risks(plan))) {
       return List.of();
     }
-    String text = keys.acceptsFormer() ? SECOND : FIRST;
+    String text = nextRestart(keys);
     Stage next =
         Stage.live(Timing.FOLLOW_UP, text, Set.copyOf(keys.members()), () -> restart(plan, reason));
-    return keys.acceptsFormer() ? List.of(next) : List.of(next, EXPECTED_SECOND);
+    return keys.acceptsFormer() || reason == Reason.SINGLE_KEY ? List.of(next) : List.of(next, EXPECTED_SECOND);
   }
 
   private void restart(PlannedPhases plan, Reason reason) {

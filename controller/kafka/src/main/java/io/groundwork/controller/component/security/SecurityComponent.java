@@ -194,7 +194,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
       requirements
           .inspect(List.of(identity.startedWith()))
           .request(EncryptedServices.request(service), StartedKeys.request(service))
-          .request(RetiredKeys.REQUEST)
+          .request(RetiredKeys.REQUEST, RefusedKeys.request(service))
           .request(CertificateExpiry.requests(identity));
     }
     if (showsGivenCertificate(host)) {

@@ -1,4 +1,6 @@
 package io.groundwork.controller.component.security;
+import io.groundwork.agent.facts.Facts;
+import java.io.IOException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -116,7 +118,8 @@ public final class EncryptedCluster {
           record(name, copy, files.get(copy.path().substring(record.length())));
         }
       }
-      for (String key : List.of("host.pem", "zookeeper.pem")) {
+      record(name, RefusedKeys.request(service), files.get(RefusedKeys.path(service)));
+for (String key : List.of("host.pem", "zookeeper.pem")) {
         if (files.containsKey("/etc/" + service + "/" + key)) {
           running.put(name + " " + service + " " + key, party(files, service, key));
         }
@@ -186,6 +189,57 @@ public final class EncryptedCluster {
     return new TlsParty(
         Objects.requireNonNull(files.get("client.pem")),
         Objects.requireNonNull(files.get("authority.pem")));
+  }
+
+  /** Makes it a cluster that version 1.6.0 installed: no member reads a list of refused keys. */
+  EncryptedCluster withoutLists() {
+    String line = new StartedKeys(keys().stage(), 1, 1, false).line();
+    for (Host host : EncryptedServices.hosts(cluster.inventory())) {
+      EncryptedServices.of(host)
+          .forEach(service -> cluster.facts(host.name()).file(StartedKeys.request(service), line));
+    }
+    return restart();
+  }
+
+  /** Records that a host's key is retired, as its rebuild does. */
+  void retireKeyOf(String host) {
+    write(ClusterKeys.of(keys().withNextKey(host)).record());
+  }
+
+  /** Records it as version 1.6.0 did, which names no host. */
+  void retireGeneration() {
+    String text = "format=1\ngeneration=" + keys().stage().used().number();
+    write(File.ofRecord(RetiredKeys.PATH, text));
+  }
+
+  /** Makes a host a new machine, on which no service has run. */
+  void reinstall(String host) {
+    for (String service : EncryptedServices.of(cluster.host(host))) {
+      cluster
+          .facts(host)
+          .file(EncryptedServices.request(service), "")
+          .file(StartedKeys.request(service), "")
+          .file(RefusedKeys.request(service), "");
+    }
+  }
+
+  /** Puts the lists of refused keys among these resources on a host. */
+  void writeLists(String host, List<Resource> resources) {
+    for (String service : EncryptedServices.of(cluster.host(host))) {
+      for (Resource resource : resources) {
+        if (resource instanceof File file && file.path().equals(RefusedKeys.path(service))) {
+          record(host, RefusedKeys.request(service), file.content());
+        }
+      }
+    }
+  }
+
+  /** Checks whether a service refuses a key by its list. */
+  boolean refuses(String host, String service, TlsParty party) throws IOException {
+    Facts facts = cluster.planContext().facts(cluster.host(host));
+    String subject = CertificateAuthority.name(party.key().substring(party.key().indexOf("-----BEGIN CERT")));
+    return StartedKeys.of(cluster.host(host), facts, service).readsList()
+        && facts.text(RefusedKeys.request(service)).orElse("").lines().anyMatch(subject::equals);
   }
 
   /** Gives all hosts a record of retired keys. */

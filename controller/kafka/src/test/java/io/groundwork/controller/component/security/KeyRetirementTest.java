@@ -183,7 +183,7 @@ class KeyRetirementTest {
         .set(
             "/components/kafka/topics",
             "{orders: {partitions: 1, retention: 1d, accept: [retention/1d]}}");
-    cluster.write(cluster.keys().retirementRecord(Set.of()));
+    cluster.retireGeneration();
 
     keys.lockOut(cluster.hosts().planContext());
 
@@ -192,7 +192,7 @@ class KeyRetirementTest {
 
   @Test
   void anotherCommandLocksKeysOutOnlyIfNothingElseWouldChange() {
-    cluster.write(cluster.keys().retirementRecord(Set.of()));
+    cluster.retireGeneration();
     run.hasDrift = true;
     keys.lockOut(cluster.hosts().planContext());
     assertThat(run.begun).isEmpty();

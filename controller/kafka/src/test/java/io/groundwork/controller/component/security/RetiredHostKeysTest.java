@@ -92,7 +92,7 @@ class RetiredHostKeysTest {
     TlsParty first = cluster.running("node2", ZOOKEEPER, key);
     assertThat(cluster.retire()).isEqualTo(2);
     TlsParty second = cluster.running("node2", BROKER, key);
-    cluster.write(cluster.keys().retirementRecord(Set.of()));
+ cluster.retireKeyOf("node2");
     assertThat(cluster.keys().due()).isEqualTo(Reason.HOST_LEFT);
     assertThat(cluster.retire()).isEqualTo(2);
 
@@ -123,7 +123,7 @@ class RetiredHostKeysTest {
     cluster.hosts().set(RENEWAL, "2");
     cluster.start(cluster.keys().nextStage(), "node2");
     TlsParty stolen = cluster.running("node2", BROKER, KEY);
-    cluster.write(cluster.keys().retirementRecord(Set.of()));
+ cluster.retireGeneration();
 
     assertThat(cluster.restart().retire()).isEqualTo(3);
     assertThat(isAccepted(stolen, cluster.running("node1", BROKER, KEY))).isFalse();
@@ -198,43 +198,61 @@ class RetiredHostKeysTest {
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
     Host gone = cluster.hosts().addKafka4Node(4, "[kafka]").host("node4");
     assertThat(cluster.keys().areHeldBy(gone)).isTrue();
-    cluster.write(cluster.keys().retirementRecord(Set.of("node4")));
+    cluster.write(cluster.keys().removalRecord("node4"));
     assertThat(cluster.keys().areHeldBy(gone)).isFalse();
     cluster.write(cluster.keys().recordWithoutMembers().orElseThrow());
-    assertThat(cluster.keys().areHeldBy(gone)).isTrue();
-    assertThat(cluster.keys().due()).isEqualTo(Reason.HOST_LEFT);
+    assertThat(cluster.keys().areHeldBy(gone)).isTrue(); assertThat(cluster.keys().areRetiredKeysRefused()).isFalse();
   }
 
   @Test
   void theStartRecordOfARemovedHostCountsOnlyWithNewerKeys() {
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
     Host removed = cluster.hosts().host("node3");
-    cluster.write(cluster.keys().retirementRecord(Set.of("node3")));
+    cluster.write(cluster.keys().removalRecord("node3"));
     assertThat(cluster.keys().areHeldBy(removed)).isFalse();
     cluster.start(cluster.keys().nextStage(), "node3");
     assertThat(cluster.keys().areHeldBy(removed)).isTrue();
   }
 
   @Test
-  void recordsOnTheHostsKeepTheirFormat() throws IOException {
+  void recordsOfTheFirstFormatOpen() throws IOException {
     String text = Files.readString(ReleasedSamples.of("1.1.0", "retired-keys"));
     String line = Files.readString(ReleasedSamples.of("1.1.0", "started-keys")).strip();
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
     cluster.write(new File(RetiredKeys.PATH, text, "root", "root", "0600", false));
     cluster.hosts().facts("node1").file(StartedKeys.request(BROKER), line + "\n");
 
-    assertThat(((File) cluster.keys().retirementRecord(Set.of())).content()).isEqualTo(text);
+    assertThat(((File) cluster.keys().record()).content().lines())
+        .containsAll(text.lines().filter(each -> each.matches("(generation|removed)=.*")).toList());
     assertThat(cluster.keys().unitLines(cluster.hosts().host("node1"), BROKER))
         .containsExactly(line);
   }
 
   @Test
+  void recordsOfTheSecondFormatKeepTheirText() throws IOException {
+    Path samples = Path.of("src/test/resources/retired-keys-2");
+    String text = Files.readString(samples.resolve("retired-keys"));
+    String line = Files.readString(samples.resolve("started-keys")).strip();
+    EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
+    cluster.write(File.ofRecord(RetiredKeys.PATH, text));
+    for (String service : List.of(BROKER, CONTROLLER)) {
+      cluster.hosts().facts("node1").file(StartedKeys.request(service), line + "\n");
+    }
+
+    assertThat(((File) cluster.keys().record()).content()).isEqualTo(text);
+    assertThat(cluster.keys().unitLines(cluster.hosts().host("node1"), BROKER))
+        .containsExactly(line);
+    assertThat(EncryptedCluster.files(cluster.hosts().addKafka4Node(4, "[kafka]").planContext(), BROKER, "node4"))
+        .containsEntry(RefusedKeys.path(BROKER), Files.readString(samples.resolve("refused-keys.txt")));
+  }
+
+  @Test
   void aRecordOfALaterFormatIsNamedAndNotRead() {
     EncryptedCluster cluster = EncryptedCluster.kafka4(folder);
-    cluster.hosts().facts("node2").file(RetiredKeys.REQUEST, "format=2\ngeneration=3");
+    cluster.hosts().facts("node2").file(RetiredKeys.REQUEST, "format=3\ngeneration=3");
 
     assertThatThrownBy(cluster::keys)
-        .hasMessageContainingAll("node2: /var/lib/groundwork/retired-keys", "it has format 2");
+        .hasMessageContainingAll("node2: /var/lib/groundwork/retired-keys", "it has format 3");
   }
 
   @Test

@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka.broker;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.File;
@@ -167,7 +168,7 @@ public record BrokerService(
                 process.withLanguage(
                     planContext.facts(broker.host()),
                     broker.keptFiles().rewrite(settings.jvmOptions())),
-                logins.classPath(Plugins.classPath(planContext, broker.host())),
+                new KeyRefusal(planContext, broker.host(), NAME).classPath(logins.classPath(Plugins.classPath(planContext, broker.host())), broker.listeners()),
                 PROPERTIES))
         .sandbox(
             UnitSandbox.lines(

@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka.controller;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.File;
@@ -181,7 +182,7 @@ public final class ControllerPhases {
     List<String> data = List.of(controller.settings().dataDir());
     KafkaControllerSettings settings = controller.settings();
     KeptFiles.Access kept = ControllerTakeover.keptFiles(planContext, controller.host());
-    String classPath = Plugins.classPath(planContext, controller.host());
+    String classPath = new KeyRefusal(planContext, controller.host(), NAME).classPath(Plugins.classPath(planContext, controller.host()), controller.listeners());
     LogFile log = LogFile.of(controller.host(), NAME, planContext.facts(controller.host()));
     return process
         .unit("Kafka controller " + controller.id(), jdk, PROPERTIES, agent)

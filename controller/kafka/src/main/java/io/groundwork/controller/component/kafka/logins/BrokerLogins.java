@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka.logins;
+import io.groundwork.controller.component.kafka.process.LoginJar;
 
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Directory;

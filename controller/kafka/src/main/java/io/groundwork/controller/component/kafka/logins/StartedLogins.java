@@ -1,4 +1,5 @@
 package io.groundwork.controller.component.kafka.logins;
+import io.groundwork.controller.component.kafka.process.LoginJar;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.Client;

@@ -47,7 +47,7 @@ public final class CertificatesInUse {
     }
     HostIdentity identity = new HostIdentity(Broker.NAME);
     String ownFingerprint =
-        HostIdentity.fingerprint(
+        identity.fingerprint(
             planContext, host, NetworkListener.names(host, planContext.facts(host)));
     List<Resource> certificates = new ArrayList<>();
     certificates.add(
@@ -159,7 +159,7 @@ public final class CertificatesInUse {
         Controllers.UNIT,
         controller.host().address(),
         KafkaListeners.settings(controller.host()).controllerPort(),
-        HostIdentity.fingerprint(planContext, controller.host(), List.of()),
+        identity.fingerprint(planContext, controller.host(), List.of()),
         identity.acceptedNames(planContext, controller.host()),
         servers,
         true,

@@ -46,6 +46,9 @@ public final class ListenerLines {
   private final Host host;
   private final Map<String, String> lines = new TreeMap<>();
 
+  /** The listeners at which a host's key could log in. */
+  private final List<String> withCertificates = new ArrayList<>();
+
   private ListenerLines(
       Function<HostIdentity, String> trusted, KafkaListeners listeners, Host host) {
     this.trusted = trusted;
@@ -63,6 +66,7 @@ public final class ListenerLines {
         new ListenerLines(
             identity -> identity.acceptedPath(planContext), broker.listeners(), broker.host());
     all.addBroker(broker.networks());
+    all.addRefusal(new KeyRefusal(planContext, broker.host(), Broker.NAME));
     if (PlainPasswords.areUsed(broker.host(), broker.listeners().wanted())) {
       all.lines.putAll(PlainPasswords.providerLines(broker.settings().properties()));
     }
@@ -75,6 +79,7 @@ public final class ListenerLines {
     ListenerLines all =
         new ListenerLines(identity -> identity.acceptedPath(planContext), listeners, host);
     all.addController(port);
+    all.addRefusal(new KeyRefusal(planContext, host, Controllers.NAME));
     return all.lines;
   }
 
@@ -140,6 +145,10 @@ public final class ListenerLines {
         .toList();
   }
 
+  private void addRefusal(KeyRefusal refusal) {
+    withCertificates.forEach(listener -> lines.putAll(refusal.lines(listener)));
+  }
+
   private void addController(int port) {
     Map<String, Integer> ports = new LinkedHashMap<>();
     if (listeners.wanted().isEncrypted()) {
@@ -183,6 +192,7 @@ public final class ListenerLines {
 
   private void addLogin(String listener, ClientLogin login) {
     if (login == ClientLogin.CERTIFICATE) {
+ withCertificates.add(listener);
       lines.put(prefix(listener) + "ssl.client.auth", "required");
     } else if (login == ClientLogin.PASSWORD) {
       for (SaslMechanism each : KafkaListeners.settings(host).offeredMechanisms()) {
@@ -201,7 +211,7 @@ public final class ListenerLines {
   private void protect(String service) {
     HostIdentity identity = new HostIdentity(service);
     lines.putAll(identity.kafkaProperties(trusted.apply(identity)));
-    lines.put(prefix(KafkaListeners.ENCRYPTED_CONTROLLER) + "ssl.client.auth", "required");
+    addLogin(KafkaListeners.ENCRYPTED_CONTROLLER, ClientLogin.CERTIFICATE);
     lines.put("ssl.principal.mapping.rules", NAMES);
     // Renewed certificates may come from another authority, or have further names.
     lines.put("ssl.allow.dn.changes", "true");

@@ -1,4 +1,4 @@
-package io.groundwork.controller.component.kafka.logins;
+package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.inventory.Inventory;
@@ -9,21 +9,21 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.function.Function;
 
-/** Groundwork's classes for brokers. */
-record LoginJar(BinaryFile file) {
-  static final String DIRECTORY = "/opt/groundwork-login";
-  static final String PRINCIPAL_BUILDER = "io.groundwork.login.OutsidePrincipalBuilder";
-  static final String TOKEN_VALIDATOR = "io.groundwork.login.TokenValidator";
+/** Groundwork's classes for brokers and controllers. */
+public record LoginJar(BinaryFile file) {
+  public static final String DIRECTORY = "/opt/groundwork-login";
+  public static final String PRINCIPAL_BUILDER = "io.groundwork.login.OutsidePrincipalBuilder";
+  public static final String TOKEN_VALIDATOR = "io.groundwork.login.TokenValidator";
 
   /**
    * Another name restarts the brokers. It changes with the sources only: each version of the
    * compiler makes other bytes of them, and a broker keeps reading the file that it has opened.
    */
-  static final String PATH = DIRECTORY + "/71edf3bb5585.jar";
+  public static final String PATH = DIRECTORY + "/71edf3bb5585.jar";
 
   private static final Function<Inventory, LoginJar> READ = LoginJar::read;
 
-  static LoginJar of(Inventory inventory) {
+  public static LoginJar of(Inventory inventory) {
     return inventory.once(READ);
   }
 

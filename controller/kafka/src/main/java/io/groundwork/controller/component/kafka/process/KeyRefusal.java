@@ -1,0 +1,80 @@
+package io.groundwork.controller.component.kafka.process;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.agent.resource.BinaryFile;
+import io.groundwork.agent.resource.Resource;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.inventory.Inventory;
+import io.groundwork.inventory.Host;
+import io.groundwork.controller.component.PlanContext;
+import java.util.function.Function;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What makes a broker or controller refuse the retired keys of single hosts: Groundwork's principal
+ * builder at its mTLS listeners. Kafka itself has no revocation lists.
+ */
+public record KeyRefusal(PlanContext planContext, Host host, String service) {
+  private static final String BUILDER = "io.groundwork.login.MemberPrincipalBuilder";
+
+  private static final Function<Inventory, Boolean> IS_POSSIBLE =
+      inventory ->
+          Stream.concat(
+                  inventory.with(Broker.NAME).stream().map(host -> Broker.settings(host).properties()),
+                  inventory.with(Controllers.NAME).stream()
+                      .map(host -> Controllers.settings(host).properties()))
+              .flatMap(properties -> properties.entrySet().stream())
+              .noneMatch(KeyRefusal::isInTheWay)
+ && inventory.with(Broker.NAME).stream().allMatch(host -> KeptListeners.of(host).isEmpty())
+ && inventory.with(Controllers.NAME).stream().allMatch(host -> Controllers.keptListener(host) == null);
+
+  /** Checks whether the inventory leaves the place of the principal builder free. */
+  public static boolean isPossible(Inventory inventory) {
+    return inventory.once(IS_POSSIBLE);
+  }
+
+  /** Ours needs the certificate of every client, and takes the place of any other builder. */
+  private static boolean isInTheWay(Map.Entry<String, String> property) {
+    return property.getKey().endsWith(PrincipalBuilder.SETTING)
+        ? PrincipalBuilder.isPlugIn(property.getValue())
+        : property.getKey().endsWith("ssl.client.auth");
+  }
+
+  private boolean isUsed() {
+    return new HostIdentity(service).readsRefusedKeys(planContext, host);
+  }
+
+  /** Another name restarts the members, as {@link LoginJar#PATH} does. */
+  private String jarPath() {
+    return "/etc/" + service + "/refused-keys-1.jar";
+  }
+
+  /** Returns the properties for a listener that accepts the certificates of hosts. */
+  Map<String, String> lines(String listener) {
+    return isUsed()
+        ? Map.of(
+            ListenerLines.prefix(listener) + PrincipalBuilder.SETTING,
+            BUILDER,
+            "groundwork.refused.keys",
+            new HostIdentity(service).refusedPath())
+        : Map.of();
+  }
+
+  List<Resource> files() {
+    return isUsed()
+        ? List.of(
+            new BinaryFile(
+                jarPath(), LoginJar.of(planContext.inventory()).file().content(), "root", "0644"))
+        : List.of();
+  }
+
+  /** Returns a class path with the builder, if the process needs it. */
+  public String classPath(String others, KafkaListeners listeners) {
+    return listeners.wanted().isEncrypted() && isUsed() ? others + ":" + jarPath() : others;
+  }
+}
