@@ -1,21 +1,22 @@
 package io.groundwork.login;
-import org.apache.kafka.common.security.auth.SslAuthenticationContext;
-import javax.security.auth.x500.X500Principal;
-import javax.net.ssl.SSLSession;
-import java.util.concurrent.atomic.AtomicLong;
-import java.net.InetAddress;
-import java.lang.reflect.Proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
+import org.apache.kafka.common.security.auth.SslAuthenticationContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MemberPrincipalBuilderTest {
   private static final String OLD = "CN=node2,OU=groundwork-hosts";
@@ -33,7 +34,8 @@ class MemberPrincipalBuilderTest {
   private String connect(String subject) {
     MemberPrincipalBuilder builder = new MemberPrincipalBuilder();
     builder.configure(
-        Map.of(MemberPrincipalBuilder.REFUSED, file.toString(), "ssl.principal.mapping.rules", RULES));
+        Map.of(
+            MemberPrincipalBuilder.REFUSED, file.toString(), "ssl.principal.mapping.rules", RULES));
     SSLSession session =
         (SSLSession)
             Proxy.newProxyInstance(

@@ -29,6 +29,8 @@ record ClusterState(Set<String> lines) {
               // One generation of keys, and the digest that covers it. Two are an unfinished
               // lock-out.
               "GROUNDWORK_KEYS=[0-9.]+ |GROUNDWORK_UNIT=",
+              // A cluster of an earlier release gets these with its first lock-out.
+              "/refused-keys[^ ]* |refused.keys=|MemberPrincipalBuilder",
               "/zoo.cfg.dynamic",
               " = controller.quorum.bootstrap.servers=",
               " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));
@@ -81,7 +83,14 @@ record ClusterState(Set<String> lines) {
             !OWN_HISTORY.matcher(line).find()
                 && isListed(line, inventory)
                 && (subjects.contains(subject(line)) || !STAYS.matcher(line).find());
-    return fresh.filter(compared).changesTo(filter(compared));
+    return fresh.withoutKeysJar().filter(compared).changesTo(withoutKeysJar().filter(compared));
+  }
+
+  private ClusterState withoutKeysJar() {
+    return new ClusterState(
+        lines.stream()
+            .map(line -> line.replaceAll(":/etc/[a-z-]+/refused-keys-1.jar", ""))
+            .collect(Collectors.toSet()));
   }
 
   /** The files of a host or a role stay when it leaves the inventory. */

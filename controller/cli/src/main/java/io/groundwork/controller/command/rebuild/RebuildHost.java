@@ -219,7 +219,7 @@ final class RebuildHost {
         gateRunner.run(each.salvageSteps(planContext.facts(host), options.acceptedLosses())));
     confirmed.forgetData(lost.all());
     keys.record();
- keys.lockOutEarly();
+    keys.lockOutEarly();
     if (!isThrottled()) {
       resumeCopy(plan);
     }

@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka;
-import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.condition.Condition;
@@ -74,6 +73,7 @@ import io.groundwork.controller.component.kafka.moves.CordonStages;
 import io.groundwork.controller.component.kafka.moves.ReplicaMoveStages;
 import io.groundwork.controller.component.kafka.partitions.BrokersCanStop;
 import io.groundwork.controller.component.kafka.partitions.LogCleaners;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.kafka.recovery.ControllerOnly;
 import io.groundwork.controller.component.kafka.tiered.RemoteLogHealth;
 import io.groundwork.controller.component.kafka.tools.FirstMessage;

@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka;
-import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import com.google.auto.service.AutoService;
 import io.groundwork.agent.facts.FactRequest.FileLines;
@@ -42,6 +41,7 @@ import io.groundwork.controller.component.kafka.controller.ControllerRemoval;
 import io.groundwork.controller.component.kafka.controller.ControllerValidation;
 import io.groundwork.controller.component.kafka.controller.ControllersCanStop;
 import io.groundwork.controller.component.kafka.migration.ZooKeeperMigration;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
 import io.groundwork.controller.component.metrics.MetricsEndpoint;
 import io.groundwork.controller.component.metrics.MetricsSettings;

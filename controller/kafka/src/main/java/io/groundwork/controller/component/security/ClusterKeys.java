@@ -89,8 +89,8 @@ public final class ClusterKeys {
   }
 
   RefusedKeys refused() {
- return refused;
-}
+    return refused;
+  }
 
   /** Encryption that is switched on again must not return to a generation that was retired. */
   private KeyStage firstStage() {
@@ -154,7 +154,8 @@ public final class ClusterKeys {
             .findFirst()
             .orElse(null);
     return own != null && own.stage().equals(stage)
-        ? new StartedKeys(stage, own.renewal(), own.number(), own.readsList() && canReadList(service))
+        ? new StartedKeys(
+            stage, own.renewal(), own.number(), own.readsList() && canReadList(service))
         : newest(host, service, stage, own == null ? renewal(host) : own.renewal());
   }
 
@@ -201,7 +202,8 @@ public final class ClusterKeys {
   /** Returns the hosts with a service that uses a retired key, or reads no list of refused keys. */
   List<String> hostsToRestart() {
     return started.stream()
-        .filter(each -> !each.keys().equals(newest(each.host(), each.service(), stage, each.keys().renewal())))
+        .filter(each ->
+            !each.keys().equals(newest(each.host(), each.service(), stage, each.keys().renewal())))
         .map(each -> each.host().name())
         .distinct()
         .toList();
@@ -239,7 +241,13 @@ public final class ClusterKeys {
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
     for (Started each : started) {
       StartedKeys next =
-          acceptsFormer() || keepsGeneration ? newest(each.host(), each.service(), new KeyStage(used, null), each.keys().renewal()) : newest(each.host(), each.service(), new KeyStage(generationAfter(used.number()), used), renewalOfNextKey(each.host()));
+          acceptsFormer() || keepsGeneration
+              ? newest(each.host(), each.service(), new KeyStage(used, null), each.keys().renewal())
+              : newest(
+                  each.host(),
+                  each.service(),
+                  new KeyStage(generationAfter(used.number()), used),
+                  renewalOfNextKey(each.host()));
       facts.computeIfPresent(each.host().name(), (name, own) -> next.in(own, each.service()));
     }
     return planContext.withFacts(facts);

@@ -56,6 +56,7 @@ final class EncryptedServices {
 
   static boolean refusesSingleKeys(Inventory inventory, String service) {
     return MemberComponent.ALL.stream()
-        .anyMatch(each -> each.schema().name().equals(service) && each.refusesSingleKeys(inventory));
+        .anyMatch(
+            each -> each.schema().name().equals(service) && each.refusesSingleKeys(inventory));
   }
 }

@@ -93,7 +93,7 @@ public record HostIdentity(String service) {
     Authorities authorities = trust.authorities();
     try {
       HostCertificate certificate = trust.issue(subject(planContext, host, names), Instant.now());
- List<Resource> files = new ArrayList<>();
+      List<Resource> files = new ArrayList<>();
       files.add(
           new File(
               keyPath(),
@@ -130,7 +130,9 @@ public record HostIdentity(String service) {
   /** Returns the SHA-256 of a host's certificate, in hex. */
   public String fingerprint(PlanContext planContext, Host host, List<String> names) {
     try {
-      return KafkaTrust.of(planContext).issue(subject(planContext, host, names), Instant.now()).fingerprint();
+      return KafkaTrust.of(planContext)
+          .issue(subject(planContext, host, names), Instant.now())
+          .fingerprint();
     } catch (IOException e) {
       throw new IllegalStateException("cannot issue the certificate of " + host.name(), e);
     }

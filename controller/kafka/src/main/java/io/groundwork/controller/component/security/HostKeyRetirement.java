@@ -1,12 +1,11 @@
 package io.groundwork.controller.component.security;
-import io.groundwork.controller.report.Format;
 
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
 import io.groundwork.controller.report.Event;
+import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,8 @@ public final class HostKeyRetirement {
       return new HostKeyRetirement(others, rest, null);
     }
     Resource record = ClusterKeys.of(rest).removalRecord(host.name());
-    return new HostKeyRetirement(others, rest, record).announce(ClusterKeys.of(rest).withNextKey(host.name()), host);
+    return new HostKeyRetirement(others, rest, record)
+        .announce(ClusterKeys.of(rest).withNextKey(host.name()), host);
   }
 
   /** Returns the context in which a host that is installed again gets a new key. */
@@ -83,8 +83,10 @@ public final class HostKeyRetirement {
     }
   }
 
-  /** @param retired a context in which the key is retired */
- private HostKeyRetirement announce(PlanContext retired, Host host) {
+  /**
+   * @param retired a context in which the key is retired
+   */
+  private HostKeyRetirement announce(PlanContext retired, Host host) {
     if (SecuritySettings.wanted(members.inventory()).isEncrypted()) {
       retirement.note(cost(ClusterKeys.of(retired), host));
     } else {
@@ -98,11 +100,14 @@ public final class HostKeyRetirement {
 
   private static String cost(ClusterKeys keys, Host host) {
     String key = "the old key of " + host.name();
-    
+
     return switch (keys.due()) {
       case null -> "the members lock out " + key + " without a restart";
       case SINGLE_KEY ->
-          "at the end, one rolling restart locks out " + key + ", on " + Format.shortList(keys.hostsToRestart());
+          "at the end, one rolling restart locks out "
+              + key
+              + ", on "
+              + Format.shortList(keys.hostsToRestart());
       default -> "at the end, two rolling restarts of all members lock out " + key;
     };
   }

@@ -1,6 +1,4 @@
 package io.groundwork.controller.component.security;
-import java.util.TreeSet;
-import java.util.TreeMap;
 
 import io.groundwork.agent.resource.KafkaAcceptances;
 import io.groundwork.agent.resource.KafkaAccounts;
@@ -25,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes members refuse retired keys of hosts. A single key joins their {@link RefusedKeys}. All keys,
- * or one where a member cannot read such a list, take two rolling restarts: in the first, every
- * host gets a new key; in the second, members stop accepting the old ones. A run that was
+ * Makes members refuse retired keys of hosts. A single key joins their {@link RefusedKeys}. All
+ * keys, or one where a member cannot read such a list, take two rolling restarts: in the first,
+ * every host gets a new key; in the second, members stop accepting the old ones. A run that was
  * interrupted continues from what the members were started with.
  *
  * <p>Restarts that would interrupt clients are left to a later install, with a warning. Only a
@@ -97,7 +97,7 @@ public final class KeyRetirement implements LiveStages {
   @Override
   public List<Stage> expect(PlanContext target, Collection<Resource> drifted, long bytesPerSecond) {
     List<Stage> stages = new ArrayList<>(returnedHosts(target));
- stages.addAll(lists(target));
+    stages.addAll(lists(target));
     if (hasBegun && ClusterKeys.of(target).acceptsFormer()) {
       stages.add(EXPECTED_SECOND);
     }
@@ -199,7 +199,10 @@ public final class KeyRetirement implements LiveStages {
     }
   }
 
-  private void reportLists(ClusterKeys keys, PlanContext before) { if (!keys.hasSingleKeys()) { return; }
+  private void reportLists(ClusterKeys keys, PlanContext before) {
+    if (!keys.hasSingleKeys()) {
+      return;
+    }
     Set<String> behind = new TreeSet<>(keys.outdatedLists().keySet());
     behind.removeAll(writtenLists.keySet());
     keys.members().stream().filter(host -> !before.facts().containsKey(host)).forEach(behind::add);
@@ -209,7 +212,8 @@ public final class KeyRetirement implements LiveStages {
       warn(
           Reason.HOST_LEFT,
           new Obstacle(
-              "this run could not give the list of refused keys to " + Format.shortList(List.copyOf(behind)),
+              "this run could not give the list of refused keys to "
+                  + Format.shortList(List.copyOf(behind)),
               "Run install when all hosts can be reached. It needs no restart for this."));
     }
   }
@@ -240,7 +244,9 @@ public final class KeyRetirement implements LiveStages {
     String text = nextRestart(keys);
     Stage next =
         Stage.live(Timing.FOLLOW_UP, text, Set.copyOf(keys.members()), () -> restart(plan, reason));
-    return keys.acceptsFormer() || reason == Reason.SINGLE_KEY ? List.of(next) : List.of(next, EXPECTED_SECOND);
+    return keys.acceptsFormer() || reason == Reason.SINGLE_KEY
+        ? List.of(next)
+        : List.of(next, EXPECTED_SECOND);
   }
 
   private void restart(PlannedPhases plan, Reason reason) {

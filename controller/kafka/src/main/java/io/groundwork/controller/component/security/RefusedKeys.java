@@ -1,20 +1,20 @@
 package io.groundwork.controller.component.security;
+
 import io.groundwork.agent.facts.FactRequest.FileLines;
-import io.groundwork.inventory.Host;
-import io.groundwork.agent.resource.Resource;
-import io.groundwork.agent.resource.File;
 import io.groundwork.agent.facts.Facts;
+import io.groundwork.agent.resource.File;
+import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.security.ClusterKeys.Started;
-import java.util.stream.IntStream;
-
-import java.util.stream.Collectors;
+import io.groundwork.inventory.Host;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.ArrayList;
-import java.util.TreeSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The lists of single hosts' keys that brokers and controllers refuse. A running member reads its
@@ -73,16 +73,18 @@ final class RefusedKeys {
 
   private Set<String> complete() {
     Set<String> subjects = new TreeSet<>();
-    retired.numbers().forEach((host, present) ->
-        IntStream.range(1, present).forEach(number -> subjects.add(subject(host, number))));
+    retired
+        .numbers()
+        .forEach((host, present) ->
+            IntStream.range(1, present).forEach(number -> subjects.add(subject(host, number))));
     started.forEach(each -> subjects.remove(subject(each.host().name(), each.keys().number())));
     subjects.addAll(listed);
     return subjects;
   }
 
   /**
-   * Returns the list of a service. One that has run gets no key that is not refused yet: a host that
-   * is being removed needs its key until it has left.
+   * Returns the list of a service. One that has run gets no key that is not refused yet: a host
+   * that is being removed needs its key until it has left.
    */
   File file(Host host, String service) {
     boolean isNew = !EncryptedServices.started(planContext, host).contains(service);
@@ -102,7 +104,9 @@ final class RefusedKeys {
     Map<String, List<Resource>> files = new TreeMap<>();
     for (Started each : started) {
       if (each.keys().readsList() && !Set.copyOf(listOf(each)).containsAll(subjects)) {
-        files.computeIfAbsent(each.host().name(), _ -> new ArrayList<>()).add(file(each.service(), subjects));
+        files
+            .computeIfAbsent(each.host().name(), _ -> new ArrayList<>())
+            .add(file(each.service(), subjects));
       }
     }
     return files;

@@ -1,6 +1,4 @@
 package io.groundwork.controller.component.security;
-import java.util.TreeMap;
-import java.util.Map;
 
 import io.groundwork.agent.facts.FactRequest.FileLines;
 import io.groundwork.agent.resource.File;
@@ -11,7 +9,9 @@ import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * retirement due if the command that removed or rebuilt the host could not carry it out.
  *
  * @param generation the highest number of a generation that must no longer be accepted
-  * @param removed the hosts whose removal is recorded, so that a repeated command retires nothing
+ * @param removed the hosts whose removal is recorded, so that a repeated command retires nothing
  * @param numbers the number of each host's present key, where it is above 1; lower ones are retired
  * @param numberedIn the highest generation in which one of these numbers was raised
  */
@@ -73,7 +73,8 @@ record RetiredKeys(
         numberedIn = parseNumber(value);
       } else if (line.startsWith(KEY)) {
         int blank = value.indexOf(' ');
-        numbers.put(value.substring(blank + 1), parseNumber(value.substring(0, Math.max(0, blank))));
+        numbers.put(
+            value.substring(blank + 1), parseNumber(value.substring(0, Math.max(0, blank))));
       }
     }
     return new RetiredKeys(generation, removed, numbers, numberedIn);
@@ -102,7 +103,8 @@ record RetiredKeys(
 
   /** Returns the file. */
   File file() {
-    List<String> lines = new ArrayList<>(List.of(GENERATION + generation, NUMBERED_IN + numberedIn));
+    List<String> lines =
+        new ArrayList<>(List.of(GENERATION + generation, NUMBERED_IN + numberedIn));
     new TreeSet<>(removed).forEach(host -> lines.add(REMOVED + host));
     new TreeMap<>(numbers).forEach((host, number) -> lines.add(KEY + number + " " + host));
     String about = "keys up to this generation, and below these numbers, are retired.";

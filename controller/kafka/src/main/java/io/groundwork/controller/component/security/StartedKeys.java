@@ -28,7 +28,19 @@ record StartedKeys(KeyStage stage, int renewal, int number, boolean readsList) {
   private static final String NUMBER = "([0-9]{1,10})";
   private static final String GENERATION = NUMBER + "\\." + NUMBER;
   private static final Pattern LINE =
-      Pattern.compile(START + GENERATION + "(?:," + GENERATION + ")? GROUNDWORK_RENEWAL=" + NUMBER + "(?:" + KEY + NUMBER + ")?(" + LIST + ")?");
+      Pattern.compile(
+          START
+              + GENERATION
+              + "(?:,"
+              + GENERATION
+              + ")? GROUNDWORK_RENEWAL="
+              + NUMBER
+              + "(?:"
+              + KEY
+              + NUMBER
+              + ")?("
+              + LIST
+              + ")?");
 
   /** Requests the line from which the keys of a service are read. */
   static FileLines request(String service) {
@@ -54,7 +66,10 @@ record StartedKeys(KeyStage stage, int renewal, int number, boolean readsList) {
     }
     KeyGeneration former = line.group(3) == null ? null : generation(line, 3);
     return new StartedKeys(
-        new KeyStage(generation(line, 1), former), Integer.parseInt(line.group(5)), line.group(6) == null ? 1 : Integer.parseInt(line.group(6)), line.group(7) != null);
+        new KeyStage(generation(line, 1), former),
+        Integer.parseInt(line.group(5)),
+        line.group(6) == null ? 1 : Integer.parseInt(line.group(6)),
+        line.group(7) != null);
   }
 
   private static KeyGeneration generation(Matcher line, int group) {
@@ -67,8 +82,10 @@ record StartedKeys(KeyStage stage, int renewal, int number, boolean readsList) {
     return START
         + stage.accepted().stream().map(KeyGeneration::text).collect(Collectors.joining(","))
         + " GROUNDWORK_RENEWAL="
-        + renewal + (number > 1 ? KEY + number : "") + (readsList ? LIST : "");
-}
+        + renewal
+        + (number > 1 ? KEY + number : "")
+        + (readsList ? LIST : "");
+  }
 
   /** Returns the facts of a host as they are once the service has started with these keys. */
   Facts in(Facts facts, String service) {

@@ -1,11 +1,10 @@
 package io.groundwork.controller.component.security;
-import io.groundwork.agent.facts.Facts;
-import java.io.IOException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.groundwork.agent.facts.FactRequest;
 import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.agent.resource.Unit;
@@ -16,6 +15,7 @@ import io.groundwork.controller.component.shared.service.ServiceStartRecord;
 import io.groundwork.controller.fixture.Kafka4Install;
 import io.groundwork.controller.fixture.PlanContextBuilder;
 import io.groundwork.inventory.Host;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,7 @@ public final class EncryptedCluster {
         }
       }
       record(name, RefusedKeys.request(service), files.get(RefusedKeys.path(service)));
-for (String key : List.of("host.pem", "zookeeper.pem")) {
+      for (String key : List.of("host.pem", "zookeeper.pem")) {
         if (files.containsKey("/etc/" + service + "/" + key)) {
           running.put(name + " " + service + " " + key, party(files, service, key));
         }
@@ -237,7 +237,8 @@ for (String key : List.of("host.pem", "zookeeper.pem")) {
   /** Checks whether a service refuses a key by its list. */
   boolean refuses(String host, String service, TlsParty party) throws IOException {
     Facts facts = cluster.planContext().facts(cluster.host(host));
-    String subject = CertificateAuthority.name(party.key().substring(party.key().indexOf("-----BEGIN CERT")));
+    String subject =
+        CertificateAuthority.name(party.key().substring(party.key().indexOf("-----BEGIN CERT")));
     return StartedKeys.of(cluster.host(host), facts, service).readsList()
         && facts.text(RefusedKeys.request(service)).orElse("").lines().anyMatch(subject::equals);
   }

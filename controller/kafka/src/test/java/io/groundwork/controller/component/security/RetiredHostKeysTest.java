@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,7 +91,7 @@ class RetiredHostKeysTest {
     TlsParty first = cluster.running("node2", ZOOKEEPER, key);
     assertThat(cluster.retire()).isEqualTo(2);
     TlsParty second = cluster.running("node2", BROKER, key);
- cluster.retireKeyOf("node2");
+    cluster.retireKeyOf("node2");
     assertThat(cluster.keys().due()).isEqualTo(Reason.HOST_LEFT);
     assertThat(cluster.retire()).isEqualTo(2);
 
@@ -123,7 +122,7 @@ class RetiredHostKeysTest {
     cluster.hosts().set(RENEWAL, "2");
     cluster.start(cluster.keys().nextStage(), "node2");
     TlsParty stolen = cluster.running("node2", BROKER, KEY);
- cluster.retireGeneration();
+    cluster.retireGeneration();
 
     assertThat(cluster.restart().retire()).isEqualTo(3);
     assertThat(isAccepted(stolen, cluster.running("node1", BROKER, KEY))).isFalse();
@@ -201,7 +200,8 @@ class RetiredHostKeysTest {
     cluster.write(cluster.keys().removalRecord("node4"));
     assertThat(cluster.keys().areHeldBy(gone)).isFalse();
     cluster.write(cluster.keys().recordWithoutMembers().orElseThrow());
-    assertThat(cluster.keys().areHeldBy(gone)).isTrue(); assertThat(cluster.keys().areRetiredKeysRefused()).isFalse();
+    assertThat(cluster.keys().areHeldBy(gone)).isTrue();
+    assertThat(cluster.keys().areRetiredKeysRefused()).isFalse();
   }
 
   @Test
@@ -242,8 +242,11 @@ class RetiredHostKeysTest {
     assertThat(((File) cluster.keys().record()).content()).isEqualTo(text);
     assertThat(cluster.keys().unitLines(cluster.hosts().host("node1"), BROKER))
         .containsExactly(line);
-    assertThat(EncryptedCluster.files(cluster.hosts().addKafka4Node(4, "[kafka]").planContext(), BROKER, "node4"))
-        .containsEntry(RefusedKeys.path(BROKER), Files.readString(samples.resolve("refused-keys.txt")));
+    assertThat(
+            EncryptedCluster.files(
+                cluster.hosts().addKafka4Node(4, "[kafka]").planContext(), BROKER, "node4"))
+        .containsEntry(
+            RefusedKeys.path(BROKER), Files.readString(samples.resolve("refused-keys.txt")));
   }
 
   @Test

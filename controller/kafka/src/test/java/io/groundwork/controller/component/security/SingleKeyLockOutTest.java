@@ -1,24 +1,25 @@
 package io.groundwork.controller.component.security;
-import io.groundwork.agent.resource.File;
-import io.groundwork.controller.component.security.ClusterKeys.Reason;
-import io.groundwork.controller.component.Stage.Timing;
-import io.groundwork.controller.component.Findings;
-import io.groundwork.inventory.Host;
-import io.groundwork.controller.component.Phase;
-import io.groundwork.controller.component.PlanContext;
-import io.groundwork.controller.fixture.RecordingRun;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
+
+import io.groundwork.agent.resource.File;
+import io.groundwork.controller.component.Findings;
+import io.groundwork.controller.component.Phase;
+import io.groundwork.controller.component.PlanContext;
+import io.groundwork.controller.component.Stage.Timing;
+import io.groundwork.controller.component.security.ClusterKeys.Reason;
+import io.groundwork.controller.fixture.RecordingRun;
+import io.groundwork.inventory.Host;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.ArrayList;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The key of one host is locked out while the other members keep running. */
 class SingleKeyLockOutTest {
@@ -53,12 +54,11 @@ class SingleKeyLockOutTest {
     }
     Map<String, String> before = units(cluster.hosts().planContext());
     units(planned)
-        .forEach(
-            (service, unit) -> {
-              if (!unit.equals(before.get(service))) {
-                restarted.add(service);
-              }
-            });
+        .forEach((service, unit) -> {
+          if (!unit.equals(before.get(service))) {
+            restarted.add(service);
+          }
+        });
     cluster.hosts().hosts().forEach(host -> cluster.start(planned, host));
   }
 
@@ -89,7 +89,8 @@ class SingleKeyLockOutTest {
     for (String host : cluster.hosts().hosts()) {
       for (String service : List.of(BROKER, CONTROLLER)) {
         assertThat(cluster.refuses(host, service, key)).as(host + " " + service).isTrue();
-        assertThat(cluster.refuses(host, service, cluster.running("node2", service, KEY))).isFalse();
+        assertThat(cluster.refuses(host, service, cluster.running("node2", service, KEY)))
+            .isFalse();
       }
     }
     assertThat(cluster.keys().areRetiredKeysRefused()).isTrue();
@@ -154,7 +155,8 @@ class SingleKeyLockOutTest {
     rebuild("node2");
 
     assertThat(restarted)
-        .containsExactly("node1 kafka", "node1 kafka-controller", "node3 kafka", "node3 kafka-controller");
+        .containsExactly(
+            "node1 kafka", "node1 kafka-controller", "node3 kafka", "node3 kafka-controller");
     assertThat(run.events.toString()).contains("one rolling restart", "node1, node3");
     assertRefusedEverywhere(stolen);
     restarted.clear();
@@ -200,7 +202,9 @@ class SingleKeyLockOutTest {
   void withAnotherPrincipalBuilderAllKeysAreReplaced() {
     cluster.reinstall("node2");
     rebuild("node2");
-    cluster.hosts().set("/components/kafka/properties", "{principal.builder.class: com.example.Names}");
+    cluster
+        .hosts()
+        .set("/components/kafka/properties", "{principal.builder.class: com.example.Names}");
 
     assertThat(units(cluster.hosts().planContext()).toString()).doesNotContain("refused");
     assertThat(cluster.keys().due()).isEqualTo(Reason.HOST_LEFT);
@@ -211,19 +215,20 @@ class SingleKeyLockOutTest {
 
   @Test
   void everyListenerThatAcceptsTheKeysOfHostsReadsTheList() {
-    cluster.hosts().set("/components/kafka/listeners", "{office: {port: 9097, login: certificate}}");
+    cluster
+        .hosts()
+        .set("/components/kafka/listeners", "{office: {port: 9097, login: certificate}}");
     for (String service : List.of(BROKER, CONTROLLER)) {
       List<String> lines =
           units(cluster.hosts().planContext()).get("node1 " + service).lines().toList();
       assertThat(lines.stream().filter(line -> line.endsWith(".ssl.client.auth=required")))
           .hasSize(service.equals(BROKER) ? 3 : 1)
-          .allSatisfy(
-              line ->
-                  assertThat(lines)
-                      .contains(
-                          line.replace(
-                              "ssl.client.auth=required",
-                              "principal.builder.class=io.groundwork.login.MemberPrincipalBuilder")));
+          .allSatisfy(line ->
+              assertThat(lines)
+                  .contains(
+                      line.replace(
+                          "ssl.client.auth=required",
+                          "principal.builder.class=io.groundwork.login.MemberPrincipalBuilder")));
     }
   }
 }

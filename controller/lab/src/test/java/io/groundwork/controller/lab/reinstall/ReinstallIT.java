@@ -109,7 +109,8 @@ class ReinstallIT {
     first.kill();
     first.await(LIMIT);
     Files.delete(folder.resolve("held"));
-    assertThat(run("status").out()).contains("retired-keys", "is still valid");
+    assertThat(lab.asRoot(disks.calls().get(0), "cat /etc/kafka/refused-keys.txt"))
+        .contains("CN=" + disks.calls().get(0) + ",");
 
     // Another operator has neither the new host keys nor the program's file.
     Files.writeString(knownHosts, oldKeys);

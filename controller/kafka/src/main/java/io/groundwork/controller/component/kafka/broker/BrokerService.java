@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka.broker;
-import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.File;
@@ -18,6 +17,7 @@ import io.groundwork.controller.component.kafka.cluster.MetadataDirectory;
 import io.groundwork.controller.component.kafka.logins.BrokerLogins;
 import io.groundwork.controller.component.kafka.process.KafkaLogging;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
@@ -168,7 +168,10 @@ public record BrokerService(
                 process.withLanguage(
                     planContext.facts(broker.host()),
                     broker.keptFiles().rewrite(settings.jvmOptions())),
-                new KeyRefusal(planContext, broker.host(), NAME).classPath(logins.classPath(Plugins.classPath(planContext, broker.host())), broker.listeners()),
+                new KeyRefusal(planContext, broker.host(), NAME)
+                    .classPath(
+                        logins.classPath(Plugins.classPath(planContext, broker.host())),
+                        broker.listeners()),
                 PROPERTIES))
         .sandbox(
             UnitSandbox.lines(

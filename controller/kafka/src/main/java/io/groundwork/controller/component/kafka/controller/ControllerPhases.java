@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka.controller;
-import io.groundwork.controller.component.kafka.process.KeyRefusal;
 
 import io.groundwork.agent.query.EnsembleIdentity;
 import io.groundwork.agent.resource.File;
@@ -22,6 +21,7 @@ import io.groundwork.controller.component.kafka.cluster.MigrationState;
 import io.groundwork.controller.component.kafka.process.CertificatesInUse;
 import io.groundwork.controller.component.kafka.process.KafkaLogging;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.kafka.process.KraftProperties;
 import io.groundwork.controller.component.kafka.process.Plugins;
 import io.groundwork.controller.component.kafka.process.StorageFormat;
@@ -182,7 +182,9 @@ public final class ControllerPhases {
     List<String> data = List.of(controller.settings().dataDir());
     KafkaControllerSettings settings = controller.settings();
     KeptFiles.Access kept = ControllerTakeover.keptFiles(planContext, controller.host());
-    String classPath = new KeyRefusal(planContext, controller.host(), NAME).classPath(Plugins.classPath(planContext, controller.host()), controller.listeners());
+    String classPath =
+        new KeyRefusal(planContext, controller.host(), NAME)
+            .classPath(Plugins.classPath(planContext, controller.host()), controller.listeners());
     LogFile log = LogFile.of(controller.host(), NAME, planContext.facts(controller.host()));
     return process
         .unit("Kafka controller " + controller.id(), jdk, PROPERTIES, agent)

@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka.logins;
-import io.groundwork.controller.component.kafka.process.LoginJar;
 
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Directory;
@@ -14,6 +13,7 @@ import io.groundwork.controller.component.kafka.cluster.ListenerSettings.ClientL
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.process.KafkaProcess;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
+import io.groundwork.controller.component.kafka.process.LoginJar;
 import io.groundwork.controller.component.kafka.process.PrincipalBuilder;
 import io.groundwork.controller.component.security.CompanyUsers;
 import io.groundwork.controller.component.security.GivenCertificates;

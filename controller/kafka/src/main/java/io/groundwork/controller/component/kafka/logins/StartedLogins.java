@@ -1,5 +1,4 @@
 package io.groundwork.controller.component.kafka.logins;
-import io.groundwork.controller.component.kafka.process.LoginJar;
 
 import io.groundwork.agent.condition.Condition;
 import io.groundwork.agent.condition.Condition.Client;
@@ -16,6 +15,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.process.LoginJar;
 import io.groundwork.controller.component.security.SecurityChecklist;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.check.AcceptedLimitations;

@@ -91,7 +91,7 @@ public record KafkaProcess(String service, Version version, String tmp) {
               ? NetworkListener.names(host, planContext.facts(host))
               : List.of();
       files.addAll(new HostIdentity(service).files(planContext, host, names, Broker.NAME));
- files.addAll(new KeyRefusal(planContext, host, service).files());
+      files.addAll(new KeyRefusal(planContext, host, service).files());
       if (service.equals(Broker.NAME)) {
         GivenCertificates.of(planContext.inventory())
             .ifPresent(given -> files.addAll(given.files(host, Broker.NAME)));

@@ -1,19 +1,19 @@
 package io.groundwork.controller.component.kafka.process;
-import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+
 import io.groundwork.agent.resource.BinaryFile;
 import io.groundwork.agent.resource.Resource;
-import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
-import io.groundwork.controller.component.kafka.cluster.Controllers;
-import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.HostIdentity;
-import io.groundwork.inventory.Inventory;
-import io.groundwork.inventory.Host;
 import io.groundwork.controller.component.PlanContext;
-import java.util.function.Function;
-
-import java.util.stream.Stream;
+import io.groundwork.controller.component.kafka.cluster.Broker;
+import io.groundwork.controller.component.kafka.cluster.Controllers;
+import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
+import io.groundwork.controller.component.kafka.cluster.KeptListeners;
+import io.groundwork.controller.component.security.HostIdentity;
+import io.groundwork.inventory.Host;
+import io.groundwork.inventory.Inventory;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What makes a broker or controller refuse the retired keys of single hosts: Groundwork's principal
@@ -25,13 +25,16 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
   private static final Function<Inventory, Boolean> IS_POSSIBLE =
       inventory ->
           Stream.concat(
-                  inventory.with(Broker.NAME).stream().map(host -> Broker.settings(host).properties()),
-                  inventory.with(Controllers.NAME).stream()
-                      .map(host -> Controllers.settings(host).properties()))
-              .flatMap(properties -> properties.entrySet().stream())
-              .noneMatch(KeyRefusal::isInTheWay)
- && inventory.with(Broker.NAME).stream().allMatch(host -> KeptListeners.of(host).isEmpty())
- && inventory.with(Controllers.NAME).stream().allMatch(host -> Controllers.keptListener(host) == null);
+                      inventory.with(Broker.NAME).stream()
+                          .map(host -> Broker.settings(host).properties()),
+                      inventory.with(Controllers.NAME).stream()
+                          .map(host -> Controllers.settings(host).properties()))
+                  .flatMap(properties -> properties.entrySet().stream())
+                  .noneMatch(KeyRefusal::isInTheWay)
+              && inventory.with(Broker.NAME).stream()
+                  .allMatch(host -> KeptListeners.of(host).isEmpty())
+              && inventory.with(Controllers.NAME).stream()
+                  .allMatch(host -> Controllers.keptListener(host) == null);
 
   /** Checks whether the inventory leaves the place of the principal builder free. */
   public static boolean isPossible(Inventory inventory) {

@@ -192,7 +192,7 @@ public final class ListenerLines {
 
   private void addLogin(String listener, ClientLogin login) {
     if (login == ClientLogin.CERTIFICATE) {
- withCertificates.add(listener);
+      withCertificates.add(listener);
       lines.put(prefix(listener) + "ssl.client.auth", "required");
     } else if (login == ClientLogin.PASSWORD) {
       for (SaslMechanism each : KafkaListeners.settings(host).offeredMechanisms()) {
