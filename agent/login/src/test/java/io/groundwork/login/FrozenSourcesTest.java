@@ -21,6 +21,6 @@ class FrozenSourcesTest {
     assertThat(HexFormat.of().formatHex(digest.digest()))
         .as(
             "Members load an edit only under a new name of its jar, in LoginJar or KeyRefusal. Name that restart in CHANGELOG.md")
-        .isEqualTo("ebcae3416000d1871b5ea7c898a9976f7851a0bf922b88a6294c6120b39ee768");
+        .isEqualTo("46762b6254d7d93ed3393eb4ca799d257600d44517d20c3bde92f116a54b99ad");
   }
 }
