@@ -1,5 +1,6 @@
 package io.groundwork.login;
 
+import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -16,37 +17,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Names the clients of an mTLS listener as Kafka does, but refuses the retired keys of hosts. Kafka
- * asks for the name at every request, so this also ends connections that are open already.
+ * asks for the name at every request, so this ends the connections that the {@link
+ * MemberTrustManager} does not see: those that are open already, and resumed sessions.
  */
 public final class MemberPrincipalBuilder
     implements KafkaPrincipalBuilder, KafkaPrincipalSerde, Configurable {
-  /** The property with the path of the {@link RefusedSubjects}. */
-  static final String REFUSED = "groundwork.refused.keys";
-
   private static final String RULES = "ssl.principal.mapping.rules";
 
   private DefaultKafkaPrincipalBuilder names = new DefaultKafkaPrincipalBuilder(null, null);
   private @Nullable RefusedSubjects refused;
 
-  /** Kafka calls this for each new connection, which then sees the present list. */
   @Override
   public void configure(Map<String, ?> configs) {
     String rules = Objects.requireNonNull(configs.get(RULES), RULES).toString();
     names = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(rules));
-    refused = RefusedSubjects.in(Objects.requireNonNull(configs.get(REFUSED), REFUSED).toString());
-    refused.read();
+    refused = RefusedSubjects.in(configs);
   }
 
   @Override
   public KafkaPrincipal build(AuthenticationContext context) {
-    String subject;
     try {
-      subject = ((SslAuthenticationContext) context).session().getPeerPrincipal().getName();
-    } catch (SSLPeerUnverifiedException e) {
-      throw new AuthenticationException("the client has shown no certificate", e);
-    }
-    if (Objects.requireNonNull(refused).contains(subject)) {
-      throw new AuthenticationException("the key of " + subject + " is locked out");
+      Objects.requireNonNull(refused)
+          .check(((SslAuthenticationContext) context).session().getPeerPrincipal());
+    } catch (SSLPeerUnverifiedException | CertificateException e) {
+      throw new AuthenticationException(e.getMessage(), e);
     }
     return names.build(context);
   }

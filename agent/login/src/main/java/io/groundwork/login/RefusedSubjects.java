@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.security.Principal;
+import java.security.cert.CertificateException;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.apache.kafka.common.errors.AuthenticationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * a change of the file within a second.
  */
 final class RefusedSubjects {
+  /** The property with the path of the file. */
+  static final String PATH = "groundwork.refused.keys";
+
   private static final Logger LOG = LoggerFactory.getLogger(RefusedSubjects.class);
   private static final Map<String, RefusedSubjects> BY_PATH = new ConcurrentHashMap<>();
   private static final long BETWEEN_READS = TimeUnit.SECONDS.toNanos(1);
@@ -35,26 +40,24 @@ final class RefusedSubjects {
     this.nextRead = nanos.getAsLong();
   }
 
-  /** Returns the list that all connections of the process share. */
-  static RefusedSubjects in(String path) {
+  /** Returns the list that Kafka's properties name. All connections of the process share it. */
+  static RefusedSubjects in(Map<String, ?> configs) {
     return BY_PATH.computeIfAbsent(
-        path, key -> new RefusedSubjects(Paths.get(key), System::nanoTime));
+        Objects.requireNonNull(configs.get(PATH), PATH).toString(),
+        path -> new RefusedSubjects(Paths.get(path), System::nanoTime));
   }
 
-  /**
-   * Checks whether a subject is locked out.
-   *
-   * @throws AuthenticationException if the process has never been able to read the file
-   */
-  boolean contains(String subject) {
+  /** Fails if a subject is locked out, or if the process has never been able to read the file. */
+  void check(Principal subject) throws CertificateException {
     if (nanos.getAsLong() - nextRead >= 0) {
       read();
     }
     Set<String> known = subjects;
     if (known == null) {
-      throw new AuthenticationException(file + " cannot be read; run groundwork install");
+      throw new CertificateException(file + " cannot be read; run groundwork install");
+    } else if (known.contains(subject.getName())) {
+      throw new CertificateException("the key of " + subject.getName() + " is locked out");
     }
-    return known.contains(subject);
   }
 
   synchronized void read() {

@@ -21,6 +21,6 @@ class FrozenSourcesTest {
     assertThat(HexFormat.of().formatHex(digest.digest()))
         .as(
             "Members load an edit only under a new name of its jar, in LoginJar or KeyRefusal. Name that restart in CHANGELOG.md")
-        .isEqualTo("46762b6254d7d93ed3393eb4ca799d257600d44517d20c3bde92f116a54b99ad");
+        .isEqualTo("3cd92d1e9dd034d3a14f44cc92bcdbd90c0e64418fb6633775deb44c64975002");
   }
 }

@@ -30,7 +30,7 @@ record ClusterState(Set<String> lines) {
               // lock-out.
               "GROUNDWORK_KEYS=[0-9.]+ |GROUNDWORK_UNIT=",
               // A cluster of an earlier release gets these with its first lock-out.
-              "/refused-keys[^ ]* |refused.keys=|MemberPrincipalBuilder",
+              "/refused-keys[^ ]* |refused.keys=|login.Member|algorithm=Groundwork",
               "/zoo.cfg.dynamic",
               " = controller.quorum.bootstrap.servers=",
               " = (default.replication.factor|min.insync.replicas|inter.broker.protocol.version)="));

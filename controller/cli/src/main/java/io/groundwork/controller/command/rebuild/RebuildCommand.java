@@ -23,14 +23,13 @@ import picocli.CommandLine.ParentCommand;
       "The host keeps its old ids, and its data if the disk survived. rebuild first checks that"
           + " the cluster can do without the host. It accepts the new host key only if you give"
           + " the fingerprint that you read on the machine itself. It finishes when all"
-          + " partitions are in sync again. It changes no other host, except that the members of an"
-          + " encrypted cluster restart to lock out the old key.",
+          + " partitions are in sync again. It changes no other host, except to lock out the old key.",
       "",
       "If a member has damaged files, rebuild stops it, and sets the damaged part aside once the"
           + " other members are proved to have the data.",
       "",
-      "With components.security, it then locks the machine's old key out: all members restart twice,"
-          + " one at a time. If that is not safe now, it says that the key is still valid."
+      "With TLS, the members lock the machine's old key out while they run. With ZooKeeper, they"
+          + " restart twice for that, one at a time. If that is not safe now, it says that the key is still valid."
     },
     footer = {
       "",

@@ -25,8 +25,8 @@ import picocli.CommandLine.ParentCommand;
       "Gives the machines a new operating system, one at a time.",
       "",
       "For each machine: waits until its clusters can do without it, stops its services, runs your"
-          + " program, mounts its data disks again, and rebuilds it. With TLS, two rolling restarts"
-          + " at the end lock the old keys out.",
+          + " program, mounts its data disks again, and rebuilds it. With TLS, the members lock"
+          + " the old keys out.",
       "",
       "The same command continues after an interruption, also on another machine. It never runs"
           + " the program for a host that already has its new system."

@@ -38,8 +38,8 @@ import picocli.CommandLine.ParentCommand;
           + " ensemble or the controllers would lose their majority. It changes nothing"
           + " on the machine itself.",
       "",
-      "With components.security, it finally locks the host's key out: the other members restart"
-          + " twice, one at a time. If that is not safe now, it says that the key is still valid.",
+      "With TLS, the other members finally lock the host's key out while they run. With ZooKeeper,"
+          + " they restart twice for that, one at a time. If that is not safe now, it says that the key is still valid.",
       "",
       "You can press Ctrl-C at any time: the same command continues from there.",
       "",

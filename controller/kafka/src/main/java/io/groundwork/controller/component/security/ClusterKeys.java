@@ -163,6 +163,11 @@ public final class ClusterKeys {
     return new StartedKeys(in, renewal, refused.presentNumber(host.name()), canReadList(service));
   }
 
+  /** Checks whether the key of one host can be locked out without new keys for all. */
+  public boolean refusesSingleKeys() {
+    return services().stream().allMatch(this::canReadList);
+  }
+
   private boolean canReadList(String service) {
     return EncryptedServices.refusesSingleKeys(planContext.inventory(), service);
   }
@@ -189,8 +194,7 @@ public final class ClusterKeys {
       return Reason.RENEWAL;
     }
     boolean hasLostKey = retired.numberedIn() >= stage.used().number();
-    if (retired.generation() >= stage.used().number()
-        || (hasLostKey && !services().stream().allMatch(this::canReadList))) {
+    if (retired.generation() >= stage.used().number() || (hasLostKey && !refusesSingleKeys())) {
       return Reason.HOST_LEFT;
     }
     if (stage.former() != null || isRestarting()) {
@@ -293,10 +297,7 @@ public final class ClusterKeys {
 
   /** Returns a context in which a host's key is retired, so that its services get the next one. */
   public PlanContext withNextKey(String host) {
-    String record = withoutKeyOf(host).file().content();
-    Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
-    facts.replaceAll((_, own) -> StartedKeys.withText(own, RetiredKeys.REQUEST, record));
-    return planContext.withFacts(facts);
+    return withoutKeyOf(host).in(planContext);
   }
 
   private RetiredKeys withoutKeyOf(String host) {

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.security;
 
 import io.groundwork.agent.facts.FactRequest.FileLines;
+import io.groundwork.agent.facts.Facts;
 import io.groundwork.agent.resource.File;
 import io.groundwork.agent.store.RecordKind;
 import io.groundwork.controller.component.PlanContext;
@@ -8,6 +9,7 @@ import io.groundwork.controller.component.shared.installed.InstalledCluster;
 import io.groundwork.controller.report.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,6 +101,14 @@ record RetiredKeys(
 
   RetiredKeys withRemoved(Set<String> hosts) {
     return new RetiredKeys(generation, hosts, numbers, numberedIn);
+  }
+
+  /** Returns a context in which all hosts have this record. */
+  PlanContext in(PlanContext hosts) {
+    String text = file().content();
+    Map<String, Facts> facts = new LinkedHashMap<>(hosts.facts());
+    facts.replaceAll((_, own) -> StartedKeys.withText(own, REQUEST, text));
+    return hosts.withFacts(facts);
   }
 
   /** Returns the file. */

@@ -11,6 +11,7 @@ import io.groundwork.controller.component.kafka.cluster.KeptListeners;
 import io.groundwork.controller.component.kafka.cluster.TopicSettings;
 import io.groundwork.controller.component.kafka.logins.IgnoredProperties;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.SettingProblems;
 import io.groundwork.controller.component.shared.setting.SettingProblems.Violation;
@@ -43,7 +44,8 @@ final class KafkaPropertyValidation {
           Map.entry("process.roles", "it is derived from the roles of the host"),
           Map.entry("controller.quorum.voters", CONTROLLERS),
           Map.entry("controller.quorum.bootstrap.servers", CONTROLLERS),
-          Map.entry("controller.listener.names", CONTROLLERS));
+          Map.entry("controller.listener.names", CONTROLLERS),
+          Map.entry(KeyRefusal.LIST, "rebuild and remove maintain that list"));
 
   private static final String SECURITY = "components.security defines listeners and certificates";
   private static final Map<String, String> OURS_IF_ENCRYPTED =

@@ -6,6 +6,7 @@ import io.groundwork.controller.component.kafka.cluster.Controllers;
 import io.groundwork.controller.component.kafka.cluster.KafkaControllerSettings;
 import io.groundwork.controller.component.kafka.logins.IgnoredProperties;
 import io.groundwork.controller.component.kafka.process.KafkaProperties;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.component.shared.setting.IgnoredValues;
 import io.groundwork.controller.component.shared.setting.JvmOptions;
@@ -27,16 +28,26 @@ public final class ControllerValidation {
 
   private static final Map<String, String> OURS =
       Map.of(
-          "node.id", "set hosts.NAME.kafka-controller.id",
-          "process.roles", "it is derived from the roles of the host",
-          "listeners", "it is derived from the host's address and kafka-controller.port",
-          "log.dirs", "set kafka-controller.data_dir",
-          "log.dir", "set kafka-controller.data_dir",
-          "controller.listener.names", "Groundwork sets it",
-          "listener.security.protocol.map", "Groundwork sets it",
-          "controller.quorum.voters", "it is derived from the hosts with the role kafka-controller",
+          "node.id",
+          "set hosts.NAME.kafka-controller.id",
+          "process.roles",
+          "it is derived from the roles of the host",
+          "listeners",
+          "it is derived from the host's address and kafka-controller.port",
+          "log.dirs",
+          "set kafka-controller.data_dir",
+          "log.dir",
+          "set kafka-controller.data_dir",
+          "controller.listener.names",
+          "Groundwork sets it",
+          "listener.security.protocol.map",
+          "Groundwork sets it",
+          KeyRefusal.LIST,
+          "rebuild and remove maintain that list",
+          "controller.quorum.voters",
+          "it is derived from the hosts with the role kafka-controller",
           "controller.quorum.bootstrap.servers",
-              "it is derived from the hosts with the role kafka-controller");
+          "it is derived from the hosts with the role kafka-controller");
 
   private ControllerValidation() {}
 

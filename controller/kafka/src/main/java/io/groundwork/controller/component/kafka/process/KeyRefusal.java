@@ -16,11 +16,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What makes a broker or controller refuse the retired keys of single hosts: Groundwork's principal
- * builder at its mTLS listeners. Kafka itself has no revocation lists.
+ * What makes a broker or controller refuse the retired keys of single hosts: Groundwork's trust
+ * manager and principal builder at its mTLS listeners. Kafka itself has no revocation lists.
  */
 public record KeyRefusal(PlanContext planContext, Host host, String service) {
+  /** The property with the path of the list. */
+  public static final String LIST = "groundwork.refused.keys";
+
   private static final String BUILDER = "io.groundwork.login.MemberPrincipalBuilder";
+  private static final String PROVIDERS = "security.providers";
+  private static final String ALGORITHM = "ssl.trustmanager.algorithm";
 
   private static final Function<Inventory, Boolean> IS_POSSIBLE =
       inventory ->
@@ -36,16 +41,17 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
               && inventory.with(Controllers.NAME).stream()
                   .allMatch(host -> Controllers.keptListener(host) == null);
 
-  /** Checks whether the inventory leaves the place of the principal builder free. */
+  /** Checks whether the inventory leaves the places of these classes free. */
   public static boolean isPossible(Inventory inventory) {
     return inventory.once(IS_POSSIBLE);
   }
 
-  /** Ours needs the certificate of every client, and takes the place of any other builder. */
+  /** They take the place of any other such class, and need the certificate of every client. */
   private static boolean isInTheWay(Map.Entry<String, String> property) {
     return property.getKey().endsWith(PrincipalBuilder.SETTING)
         ? PrincipalBuilder.isPlugIn(property.getValue())
-        : property.getKey().endsWith("ssl.client.auth");
+        : Stream.of(PROVIDERS, ALGORITHM, "ssl.engine.factory.class", "ssl.client.auth")
+            .anyMatch(property.getKey()::endsWith);
   }
 
   private boolean isUsed() {
@@ -63,7 +69,11 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
         ? Map.of(
             ListenerLines.prefix(listener) + PrincipalBuilder.SETTING,
             BUILDER,
-            "groundwork.refused.keys",
+            ListenerLines.prefix(listener) + ALGORITHM,
+            "Groundwork",
+            ListenerLines.prefix(listener) + PROVIDERS,
+            "io.groundwork.login.MemberTrustProvider",
+            LIST,
             new HostIdentity(service).refusedPath())
         : Map.of();
   }
@@ -76,7 +86,7 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
         : List.of();
   }
 
-  /** Returns a class path with the builder, if the process needs it. */
+  /** Returns a class path with the classes, if the process needs them. */
   public String classPath(String others, KafkaListeners listeners) {
     return listeners.wanted().isEncrypted() && isUsed() ? others + ":" + jarPath() : others;
   }
