@@ -34,6 +34,7 @@ public final class MemberTrustProvider implements SecurityProviderCreator {
   private static final class Offer extends Provider {
     private static final long serialVersionUID = 1;
 
+    @SuppressWarnings("deprecation") // Java 8 has no other constructor.
     Offer(RefusedSubjects refused) {
       super(ALGORITHM, 1, "PKIX without the keys that are locked out");
       putService(

@@ -27,23 +27,24 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
   private static final String PROVIDERS = "security.providers";
   private static final String ALGORITHM = "ssl.trustmanager.algorithm";
 
-  private static final Function<Inventory, Boolean> IS_POSSIBLE =
-      inventory ->
-          Stream.concat(
-                      inventory.with(Broker.NAME).stream()
-                          .map(host -> Broker.settings(host).properties()),
-                      inventory.with(Controllers.NAME).stream()
-                          .map(host -> Controllers.settings(host).properties()))
-                  .flatMap(properties -> properties.entrySet().stream())
-                  .noneMatch(KeyRefusal::isInTheWay)
-              && inventory.with(Broker.NAME).stream()
-                  .allMatch(host -> KeptListeners.of(host).isEmpty())
-              && inventory.with(Controllers.NAME).stream()
-                  .allMatch(host -> Controllers.keptListener(host) == null);
+  private static final Function<Inventory, Boolean> IS_POSSIBLE = KeyRefusal::arePlacesFree;
 
   /** Checks whether the inventory leaves the places of these classes free. */
   public static boolean isPossible(Inventory inventory) {
     return inventory.once(IS_POSSIBLE);
+  }
+
+  private static boolean arePlacesFree(Inventory inventory) {
+    return Stream.concat(
+                inventory.with(Broker.NAME).stream()
+                    .map(host -> Broker.settings(host).properties()),
+                inventory.with(Controllers.NAME).stream()
+                    .map(host -> Controllers.settings(host).properties()))
+            .flatMap(properties -> properties.entrySet().stream())
+            .noneMatch(KeyRefusal::isInTheWay)
+        && inventory.with(Broker.NAME).stream().allMatch(host -> KeptListeners.of(host).isEmpty())
+        && inventory.with(Controllers.NAME).stream()
+            .allMatch(host -> Controllers.keptListener(host) == null);
   }
 
   /** They take the place of any other such class, and need the certificate of every client. */
