@@ -202,7 +202,7 @@ public final class StarterInventory {
         : Map.of(
             AGENT,
             nested(
-                "runtime_jdk:   # needed only where Groundwork's own Java does not run, as on CentOS 7",
+                "runtime_jdk:   # for old hosts such as CentOS 7; with newer ones, delete it to spare this download",
                 jdk));
   }
 

@@ -12,7 +12,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.PortUse;
 import io.groundwork.controller.component.RequiredPort;
 import io.groundwork.controller.component.kafka.cluster.Broker;
-import io.groundwork.controller.component.security.ClusterKeys;
+import io.groundwork.controller.component.security.HostKeyRetirement;
 import io.groundwork.controller.component.security.PendingUsers;
 import io.groundwork.controller.component.security.SecuritySettings;
 import io.groundwork.controller.engine.RunContext;
@@ -155,10 +155,7 @@ record ReinstallRound(
       sentences.add("Your program must put back " + String.join(", ", files) + ".");
     }
     if (SecuritySettings.wanted(plan.planContext().inventory()).isEncrypted()) {
-      sentences.add(
-          ClusterKeys.of(plan.planContext()).refusesSingleKeys()
-              ? "The members lock the old keys out."
-              : "Once all members are reinstalled, two rolling restarts lock the old keys out.");
+      sentences.add(HostKeyRetirement.costOfRound(plan.planContext()));
     }
     return sentences;
   }

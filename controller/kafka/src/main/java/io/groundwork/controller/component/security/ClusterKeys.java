@@ -78,6 +78,7 @@ public final class ClusterKeys {
             .map(each -> each.keys().stage())
             .max(KeyStage.ORDER)
             .orElseGet(this::firstStage);
+    started.removeIf(refused::isRefused);
   }
 
   public static ClusterKeys of(PlanContext planContext) {
@@ -164,7 +165,7 @@ public final class ClusterKeys {
   }
 
   /** Checks whether the key of one host can be locked out without new keys for all. */
-  public boolean refusesSingleKeys() {
+  boolean refusesSingleKeys() {
     return services().stream().allMatch(this::canReadList);
   }
 
@@ -243,6 +244,9 @@ public final class ClusterKeys {
     KeyGeneration used = stage.used();
     boolean keepsGeneration = due() == Reason.SINGLE_KEY;
     Map<String, Facts> facts = new LinkedHashMap<>(planContext.facts());
+    for (Host host : members) {
+      facts.computeIfPresent(host.name(), (_, own) -> refused.withCompleteLists(host, own));
+    }
     for (Started each : started) {
       StartedKeys next =
           acceptsFormer() || keepsGeneration
@@ -315,6 +319,24 @@ public final class ClusterKeys {
     return absent.removeAll(Set.copyOf(members()))
         ? Optional.of(retired.withRemoved(absent).file())
         : Optional.empty();
+  }
+
+  /**
+   * Refuses properties with which members would restart without their lists, and accept keys again.
+   */
+  void requireLists(Findings findings) {
+    Started losing =
+        started.stream()
+            .filter(each -> each.keys().readsList() && !canReadList(each.service()))
+            .findFirst()
+            .orElse(null);
+    if (losing != null && hasSingleKeys()) {
+      new HostCheck(findings, losing.host().name(), SecurityChecklist.RETIRED_CREDENTIALS)
+          .error(
+              "a new property takes the place of the classes that refuse the old keys of rebuilt or removed hosts",
+              "members would accept these keys again",
+              "First install a higher components.security.renewal without that property, such as principal.builder.class. Then add it.");
+    }
   }
 
   /** Warns if members accept keys that must be retired. */

@@ -3,6 +3,7 @@ package io.groundwork.controller.component.security;
 import io.groundwork.agent.resource.Resource;
 import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.RunControl;
+import io.groundwork.controller.component.security.ClusterKeys.Reason;
 import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.Format;
 import io.groundwork.inventory.Host;
@@ -43,7 +44,7 @@ public final class HostKeyRetirement {
     if (!ClusterKeys.of(all).areHeldBy(host)) {
       return new HostKeyRetirement(others, rest, null);
     }
-    Resource record = ClusterKeys.of(rest).removalRecord(host.name());
+    Resource record = ClusterKeys.of(all).removalRecord(host.name());
     return new HostKeyRetirement(others, rest, record)
         .announce(ClusterKeys.of(rest).withNextKey(host.name()), host);
   }
@@ -110,6 +111,19 @@ public final class HostKeyRetirement {
               + Format.shortList(keys.hostsToRestart());
       default -> "at the end, two rolling restarts of all members lock out " + key;
     };
+  }
+
+  /** Says what the lock-out costs if members are reinstalled one after the other. */
+  public static String costOfRound(PlanContext all) {
+    ClusterKeys keys = ClusterKeys.of(all);
+    if (!keys.refusesSingleKeys() || (keys.due() != null && keys.due() != Reason.SINGLE_KEY)) {
+      return "Once all members are reinstalled, two rolling restarts lock the old keys out.";
+    }
+    return keys.hostsToRestart().isEmpty()
+        ? "The members lock the old keys out without a restart."
+        : "The members lock the old keys out. These restart once for that, unless they are reinstalled: "
+            + Format.shortList(keys.hostsToRestart())
+            + ".";
   }
 
   /** Checks whether the host has a key to retire. */

@@ -124,7 +124,9 @@ public final class KeyRetirement implements LiveStages {
     Reason reason = keys.due();
     writeLists(present);
     if (reason == null) {
-      reportLists(keys, present);
+      if (keys.hasSingleKeys() && !warnOfMissingLists(keys, present)) {
+        note("members refuse the old keys now, without a restart");
+      }
       return;
     }
     present = writtenLists.isEmpty() ? present : run.refreshFacts(present);
@@ -199,33 +201,30 @@ public final class KeyRetirement implements LiveStages {
     }
   }
 
-  private void reportLists(ClusterKeys keys, PlanContext before) {
-    if (!keys.hasSingleKeys()) {
-      return;
-    }
+  /** Warns if a member may lack a key on its list, and returns whether one may. */
+  private boolean warnOfMissingLists(ClusterKeys keys, PlanContext before) {
     Set<String> behind = new TreeSet<>(keys.outdatedLists().keySet());
     behind.removeAll(writtenLists.keySet());
     keys.members().stream().filter(host -> !before.facts().containsKey(host)).forEach(behind::add);
-    if (behind.isEmpty()) {
-      note("members refuse the old keys now, without a restart");
-    } else {
-      warn(
-          Reason.HOST_LEFT,
-          new Obstacle(
-              "this run could not give the list of refused keys to "
-                  + Format.shortList(List.copyOf(behind)),
-              "Run install when all hosts can be reached. It needs no restart for this."));
-    }
+    return !behind.isEmpty()
+        && isPostponed(
+            Reason.HOST_LEFT,
+            new Obstacle(
+                "this run could not give the list of refused keys to "
+                    + Format.shortList(List.copyOf(behind)),
+                "Run install when all hosts can be reached."));
   }
 
   private List<Stage> restarts(PlanContext present) {
     ClusterKeys keys = ClusterKeys.of(present);
     Reason reason = keys.due();
     if (reason == null) {
-      note(
-          keys.canBeRefused()
-              ? "members refuse the old keys now"
-              : "hosts have new keys, but the old ones are still valid at the brokers");
+      if (!keys.hasSingleKeys() || !warnOfMissingLists(keys, present)) {
+        note(
+            keys.canBeRefused() || keys.hasSingleKeys()
+                ? "members refuse the old keys now"
+                : "hosts have new keys, but the old ones are still valid at the brokers");
+      }
       return List.of();
     }
     if (keys.isRestarting()) {
@@ -243,7 +242,8 @@ public final class KeyRetirement implements LiveStages {
     }
     String text = nextRestart(keys);
     Stage next =
-        Stage.live(Timing.FOLLOW_UP, text, Set.copyOf(keys.members()), () -> restart(plan, reason));
+        Stage.live(
+            Timing.FOLLOW_UP, text, Set.copyOf(restarting(keys)), () -> restart(plan, reason));
     return keys.acceptsFormer() || reason == Reason.SINGLE_KEY
         ? List.of(next)
         : List.of(next, EXPECTED_SECOND);
@@ -262,10 +262,21 @@ public final class KeyRetirement implements LiveStages {
   private PlannedPhases plan(ClusterKeys keys, PlanContext planContext) {
     return run.plan(
         planContext,
-        run.phases(planContext, Set.copyOf(keys.members()), keys.services()).stream()
+        run.phases(planContext, Set.copyOf(restarting(keys)), keys.services()).stream()
             .map(phase -> isForTopics(phase) ? phase.with(Map.of()) : phase)
             .filter(phase -> !phase.has(KafkaAccounts.class))
             .toList());
+  }
+
+  private static List<String> restarting(ClusterKeys keys) {
+    return keys.due() == Reason.SINGLE_KEY ? keys.hostsToRestart() : keys.members();
+  }
+
+  private static String mustRestart(ClusterKeys keys) {
+    return (keys.due() == Reason.SINGLE_KEY
+            ? Format.shortList(keys.hostsToRestart())
+            : "all members")
+        + " must restart";
   }
 
   /** Only install applies such a phase, so its drift must not postpone the restarts. */
@@ -276,28 +287,28 @@ public final class KeyRetirement implements LiveStages {
   /** A member that kept its old key would be locked out. */
   private @Nullable Obstacle absentMembers(ClusterKeys keys, PlanContext planContext) {
     List<String> absent =
-        keys.members().stream()
+        restarting(keys).stream()
             .filter(host ->
                 !planContext.facts().containsKey(host)
                     || planContext.hostsLeftDown().contains(host))
             .toList();
     if (!absent.isEmpty()) {
       return new Obstacle(
-          "all members must restart, but this run lacks " + Format.shortList(absent),
+          mustRestart(keys) + ", but this run lacks " + Format.shortList(absent),
           "Run install when all hosts can be reached.");
     }
     boolean isComplete =
-        run.changeableHosts().containsAll(keys.members())
+        run.changeableHosts().containsAll(restarting(keys))
             && run.selectedComponents().containsAll(keys.services());
     return isComplete
         ? null
-        : new Obstacle("all members must restart", "Run install without --limit and --only.");
+        : new Obstacle(mustRestart(keys), "Run install without --limit and --only.");
   }
 
   private @Nullable Obstacle otherChanges(ClusterKeys keys, PlanContext planContext) {
     return plan(keys, planContext).hasDrift()
         ? new Obstacle(
-            "all members must restart, and some differ from the inventory in other ways, too",
+            mustRestart(keys) + ", and some services differ from the inventory in other ways, too",
             "Run plan to see the differences, then install.")
         : null;
   }
@@ -308,7 +319,7 @@ public final class KeyRetirement implements LiveStages {
         .findFirst()
         .map(risk ->
             new Obstacle(
-                "all members must restart, which is not safe now: " + risk.seen(),
+                "members must restart, which is not safe now: " + risk.seen(),
                 risk.action() + " Then run install."))
         .orElse(null);
   }

@@ -10,6 +10,7 @@ import io.groundwork.inventory.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,11 +34,18 @@ final class RefusedKeys {
   /** The subjects that any member has on its list. */
   private final Set<String> listed = new TreeSet<>();
 
+  /**
+   * @param started also the services whose key has been refused since
+   */
   RefusedKeys(PlanContext planContext, RetiredKeys retired, List<Started> started) {
     this.planContext = planContext;
     this.retired = retired;
-    this.started = started;
-    started.forEach(each -> listed.addAll(listOf(each)));
+    this.started = List.copyOf(started);
+    for (Host host : EncryptedServices.hosts(planContext.inventory())) {
+      for (String service : EncryptedServices.of(host)) {
+        listed.addAll(listOf(host, service).orElse(Set.of()));
+      }
+    }
   }
 
   static String path(String service) {
@@ -57,38 +65,64 @@ final class RefusedKeys {
     return SUBJECT + commonName(host, number) + ",OU=" + HostIdentity.HOSTS;
   }
 
-  private List<String> listOf(Started member) {
-    Facts facts = planContext.facts(member.host());
-    return facts.text(request(member.service())).orElse("").lines().toList();
+  /** Returns the list of a service; empty if it has none, or if its host was not reached. */
+  private Optional<Set<String>> listOf(Host host, String service) {
+    return Optional.ofNullable(planContext.facts().get(host.name()))
+        .flatMap(facts -> facts.text(request(service)))
+        .map(text -> text.lines().collect(Collectors.toSet()));
   }
 
-  /** Returns the number of the key that a host gets. The lists count, too, if a record was lost. */
+  /** Checks whether a service last ran with a key that is refused, as on a host that returns. */
+  boolean isRefused(Started service) {
+    return listed.contains(subject(service.host().name(), service.keys().number()));
+  }
+
+  /** Returns the number of the key that a host gets. It does not fall if a record was lost. */
   int presentNumber(String host) {
     int number = retired.numbers().getOrDefault(host, 1);
+    for (Started each : started) {
+      number = Math.max(number, each.host().name().equals(host) ? each.keys().number() : 1);
+    }
     while (listed.contains(subject(host, number))) {
       number++;
     }
     return number;
   }
 
+  /**
+   * Returns all keys that can be refused. A member that was not reached may use any of its keys.
+   */
   private Set<String> complete() {
+    Map<String, Integer> numbers = new TreeMap<>(retired.numbers());
+    EncryptedServices.hosts(planContext.inventory()).stream()
+        .map(Host::name)
+        .filter(host -> !planContext.facts().containsKey(host))
+        .forEach(numbers::remove);
     Set<String> subjects = new TreeSet<>();
-    retired
-        .numbers()
-        .forEach((host, present) ->
-            IntStream.range(1, present).forEach(number -> subjects.add(subject(host, number))));
+    numbers.forEach((host, present) ->
+        IntStream.range(1, present).forEach(number -> subjects.add(subject(host, number))));
     started.forEach(each -> subjects.remove(subject(each.host().name(), each.keys().number())));
     subjects.addAll(listed);
     return subjects;
   }
 
   /**
-   * Returns the list of a service. One that has run gets no key that is not refused yet: a host
-   * that is being removed needs its key until it has left.
+   * Returns the list of a service. One that exists gets no key that is not refused yet: a host that
+   * is being removed needs its key until it has left.
    */
   File file(Host host, String service) {
-    boolean isNew = !EncryptedServices.started(planContext, host).contains(service);
-    return file(service, isNew ? complete() : listed);
+    return file(service, listOf(host, service).isEmpty() ? complete() : listed);
+  }
+
+  /**
+   * Returns facts in which the services of a host have the list that is possible before a restart.
+   */
+  Facts withCompleteLists(Host host, Facts facts) {
+    Facts result = facts;
+    for (String service : EncryptedServices.of(host)) {
+      result = StartedKeys.withText(result, request(service), String.join("\n", complete()));
+    }
+    return result;
   }
 
   private static File file(String service, Set<String> subjects) {
@@ -103,7 +137,9 @@ final class RefusedKeys {
     Set<String> subjects = complete();
     Map<String, List<Resource>> files = new TreeMap<>();
     for (Started each : started) {
-      if (each.keys().readsList() && !Set.copyOf(listOf(each)).containsAll(subjects)) {
+      if (each.keys().readsList()
+          && !isRefused(each)
+          && !listOf(each.host(), each.service()).orElse(Set.of()).containsAll(subjects)) {
         files
             .computeIfAbsent(each.host().name(), _ -> new ArrayList<>())
             .add(file(each.service(), subjects));

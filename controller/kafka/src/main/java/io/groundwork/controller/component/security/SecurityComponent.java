@@ -233,6 +233,7 @@ public final class SecurityComponent implements UsesLocalFiles, RecordKeeper {
     authority.warnIfTrustedAsAWhole();
     if (SecuritySettings.wanted(planContext.inventory()).isEncrypted()) {
       new CredentialChecks(planContext, findings).checkInventory();
+      ClusterKeys.of(planContext).requireLists(findings);
     }
     for (Host host : hosts) {
       if (showsGivenCertificate(host)) {

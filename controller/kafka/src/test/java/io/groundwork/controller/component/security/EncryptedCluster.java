@@ -196,7 +196,11 @@ public final class EncryptedCluster {
     String line = new StartedKeys(keys().stage(), 1, 1, false).line();
     for (Host host : EncryptedServices.hosts(cluster.inventory())) {
       EncryptedServices.of(host)
-          .forEach(service -> cluster.facts(host.name()).file(StartedKeys.request(service), line));
+          .forEach(service ->
+              cluster
+                  .facts(host.name())
+                  .file(StartedKeys.request(service), line)
+                  .wipe(RefusedKeys.path(service)));
     }
     return restart();
   }
@@ -219,7 +223,7 @@ public final class EncryptedCluster {
           .facts(host)
           .file(EncryptedServices.request(service), "")
           .file(StartedKeys.request(service), "")
-          .file(RefusedKeys.request(service), "");
+          .wipe(RefusedKeys.path(service));
     }
   }
 

@@ -26,6 +26,8 @@ class SingleKeyLockOutTest {
   private static final String BROKER = "kafka";
   private static final String CONTROLLER = "kafka-controller";
   private static final String KEY = "host.pem";
+  private static final String PROPERTIES = "/components/kafka/properties";
+  private static final String OWN_BUILDER = "{principal.builder.class: com.example.Names}";
 
   /** The services whose unit or properties a run has changed, as HOST SERVICE. */
   private final List<String> restarted = new ArrayList<>();
@@ -59,7 +61,7 @@ class SingleKeyLockOutTest {
             restarted.add(service);
           }
         });
-    cluster.hosts().hosts().forEach(host -> cluster.start(planned, host));
+    planned.facts().keySet().forEach(host -> cluster.start(planned, host));
   }
 
   private static Map<String, String> units(PlanContext planned) {
@@ -199,12 +201,83 @@ class SingleKeyLockOutTest {
   }
 
   @Test
-  void withAnotherPrincipalBuilderAllKeysAreReplaced() {
+  void aKeyIsNotRefusedWhileItsHostMayStillUseIt() throws IOException {
+    cluster.write(cluster.keys().removalRecord("node2"));
+    cluster.hosts().unreachable("node2");
+
+    new KeyRetirement(run).lockOut(cluster.hosts().planContext());
+
+    assertThat(cluster.refuses("node1", BROKER, stolen)).isFalse();
+    assertThat(run.events).singleElement().asString().contains("WARNING", "node2");
+  }
+
+  @Test
+  void aHostThatReturnsWithARefusedKeyGetsThePresentOne() throws IOException {
+    String line = new StartedKeys(cluster.keys().stage(), 1, 1, true).line();
     cluster.reinstall("node2");
     rebuild("node2");
-    cluster
-        .hosts()
-        .set("/components/kafka/properties", "{principal.builder.class: com.example.Names}");
+    cluster.hosts().facts("node2").file(StartedKeys.request(BROKER), line);
+
+    assertThat(cluster.keys().due()).isNull();
+    cluster.restart();
+    assertRefusedEverywhere(stolen);
+  }
+
+  @Test
+  void aRestartOfOneHostDoesNotWaitForAMemberThatIsAway() throws IOException {
+    cluster.hosts().unreachable("node3");
+    rebuild("node2");
+
+    assertThat(cluster.refuses("node1", BROKER, stolen)).isTrue();
+    assertThat(run.events.toString()).contains("WARNING", "refused keys to node3");
+  }
+
+  @Test
+  void noListHasAKeyBeforeItsHostHasRestarted() {
+    cluster.withoutLists().retireKeyOf("node2");
+
+    assertThat(
+            EncryptedCluster.files(cluster.keys().nextStage(), BROKER, "node1")
+                .get(RefusedKeys.path(BROKER)))
+        .startsWith("#")
+        .doesNotContain("node2");
+  }
+
+  @Test
+  void aServiceWhoseListIsGoneStartsWithTheCompleteOne() throws IOException {
+    cluster.reinstall("node2");
+    rebuild("node2");
+    for (String host : cluster.hosts().hosts()) {
+      cluster.hosts().facts(host).wipe(RefusedKeys.path(BROKER)).wipe(RefusedKeys.path(CONTROLLER));
+    }
+
+    cluster.restart();
+
+    assertRefusedEverywhere(stolen);
+  }
+
+  @Test
+  void aPropertyThatDisplacesTheListIsRefusedUntilAllKeysAreRenewed() {
+    cluster.reinstall("node2");
+    rebuild("node2");
+    cluster.hosts().set(PROPERTIES, OWN_BUILDER);
+    Findings before = new Findings();
+    cluster.keys().requireLists(before);
+    assertThat(before.all()).singleElement().asString().contains("ERROR", "security.renewal");
+
+    cluster.hosts().set(PROPERTIES, "{}").set("/components/security/renewal", "2");
+    assertThat(cluster.retire()).isEqualTo(2);
+    cluster.hosts().set(PROPERTIES, OWN_BUILDER);
+
+    Findings after = new Findings();
+    cluster.keys().requireLists(after);
+    assertThat(after.all()).isEmpty();
+  }
+
+  @Test
+  void withAnotherPrincipalBuilderAllKeysAreReplaced() {
+    cluster.hosts().set(PROPERTIES, OWN_BUILDER);
+    cluster.restart().retireKeyOf("node2");
 
     assertThat(units(cluster.hosts().planContext()).toString()).doesNotContain("refused");
     assertThat(cluster.keys().due()).isEqualTo(Reason.HOST_LEFT);

@@ -127,7 +127,8 @@ class ReinstallIT {
             away + "=" + lab.sshFingerprint(away));
     second.awaitOutput(
         Pattern.compile(
-            "(?s)every host gets a new key.*?" + RunningCommand.change("service kafka.service")));
+            "(?s)the host is back in its cluster.*?"
+                + RunningCommand.change("service kafka.service")));
     second.kill();
     second.await(LIMIT);
 
@@ -152,7 +153,7 @@ class ReinstallIT {
     for (String unit : List.of("kafka", "kafka-controller")) {
       assertThat(UnitHistory.of(lab, unit, List.of(node)))
           .filteredOn(each -> each.what().equals("Started"))
-          .hasSize(3);
+          .hasSize(1);
     }
   }
 
