@@ -73,6 +73,11 @@ container_disks() {
   mv "$dir/kubelet.making" "$dir/kubelet"
 }
 
+# kubernetes_shutdown ROOT: processes of pods outlast SIGTERM, and systemd would wait 90 s for them at the end of every shutdown.
+kubernetes_shutdown() {
+  printf '[Manager]\nDefaultTimeoutStopSec=10s\n' | install -D -m 0644 /dev/stdin "$1/etc/systemd/system.conf.d/lab.conf"
+}
+
 # kubernetes_start NODE: prints the last arguments for systemd-nspawn. Containerd needs a plain directory for its overlays, because the
 # host's root file system is an overlay itself.
 kubernetes_start() {

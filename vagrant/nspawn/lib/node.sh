@@ -23,6 +23,7 @@ node_prepare() {
   ! is_stock "$1" || stock_host "$1" "$root"
   ! is_server || server_host "$1" "$root"
   is_vm "$1" || node_java "$root"
+  ! is_kubernetes "$1" || kubernetes_shutdown "$root"
   cp "$root/etc/ssh/ssh_host_ed25519_key.pub" "$dir/host_key.pub"
   touch "$dir/made"
 }

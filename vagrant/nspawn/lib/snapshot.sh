@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Snapshots: the disks of all hosts as they were when these were stopped in order. Nothing is copied: a snapshot is a read-only
-# layer, and each host writes into a new one above it.
+# layer, and each host writes into a new one above it. The lab's folder operator, if there is one, is saved and restored with them.
 # shellcheck disable=SC2154
 
 snapshot_dir() { printf '%s/snapshots/%s' "$state" "$1"; }
@@ -29,6 +29,7 @@ snapshot_make() {
     printf '%s%s' "$snapshot/$node/upper" "$([ ! -f "$dir/layers" ] || printf ':%s' "$(cat "$dir/layers")")" >"$snapshot.making/$node/layers"
     cp "$snapshot.making/$node/layers" "$dir/layers"
   done
+  [ ! -d "$state/operator" ] || cp -a "$state/operator" "$snapshot.making"
   mv "$snapshot.making" "$snapshot"
   nodes_start
   say "snapshot '$1' of ${#nodes[@]} hosts created in $((SECONDS - began)) s"
@@ -52,6 +53,8 @@ snapshot_restore() {
     [ ! -f "$snapshot/$node/family" ] || cp "$snapshot/$node/family" "$dir"
     cp "$snapshot/$node/host_key.pub" "$snapshot/$node/layers" "$dir"
   done
+  rm -rf --one-file-system "$state/operator"
+  [ ! -d "$snapshot/operator" ] || cp -a "$snapshot/operator" "$state"
   settings_write
   name_nodes
   nodes_start

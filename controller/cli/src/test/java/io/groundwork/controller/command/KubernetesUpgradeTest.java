@@ -221,6 +221,9 @@ class KubernetesUpgradeTest {
 
     assertThat(actions).containsOnly("w1 drain", "w1 uncordon").endsWith("w1 uncordon");
     assertThat(scenario.events.toString()).contains("shop/web", "it could not be drained");
+    assertThat(scenario.events(Event.Note.class))
+        .map(Event.Note::text)
+        .anyMatch(text -> text.matches("waiting: .*w1 drained.*shop/web.*"));
   }
 
   @Test

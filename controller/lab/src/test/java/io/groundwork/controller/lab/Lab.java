@@ -13,10 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Manages a lab of hosts for tests. Closing it removes the hosts. */
@@ -36,7 +34,6 @@ public final class Lab implements AutoCloseable {
   public static final List<String> NODES = List.of("node1", "node2", "node3");
 
   private final String name;
-  private final Set<LabState> snapshots = EnumSet.noneOf(LabState.class);
   private boolean dirty;
 
   private Lab(String name) {
@@ -63,7 +60,7 @@ public final class Lab implements AutoCloseable {
     }
     try (Stream<Path> labs = Files.list(LabScript.labs())) {
       labs.map(lab -> lab.getFileName().toString())
-          .filter(name -> name.matches("i[t2v][0-9]+"))
+          .filter(name -> name.matches("i[tk2v][0-9]+"))
           .filter(name -> ProcessHandle.of(Long.parseLong(name.substring(2))).isEmpty())
           .forEach(name -> new Lab(name).close());
     } catch (IOException e) {
@@ -89,21 +86,26 @@ public final class Lab implements AutoCloseable {
    */
   public void restore(LabState state) {
     dirty = false;
-    if (snapshots.contains(state)) {
+    if (Files.isDirectory(directory().resolve("snapshots").resolve(state.snapshot()))) {
       script("restore", state.snapshot()).expectExit(0);
     } else {
       create(state);
       script("snapshot", state.snapshot()).expectExit(0);
-      snapshots.add(state);
     }
     if (state != LabState.BARE) {
-      String port = state == LabState.KAFKA_4_DEFAULT ? ":9094" : ":9092";
-      brokers().forEach(broker -> awaitPort(broker.replace(":9092", port)));
+      state.awaitServices(this);
       Groundwork.run("verify", "-i", state.inventory(this).write().toString()).expectExit(0);
     }
   }
 
-  /** Waits for a service to start, because verify allows only the time of an election. */
+  /** Stops all hosts immediately, so that they take no processor time until the next restore. */
+  void switchOff() {
+    if (Files.exists(directory().resolve("hosts.yaml"))) {
+      inventory().hosts().forEach(this::kill);
+    }
+  }
+
+  /** Waits for a service to start. */
   public void awaitPort(String hostAndPort) {
     String connect = ": </dev/tcp/" + hostAndPort.replace(':', '/');
     asRoot("node1", "timeout 120 bash -c 'until " + connect + "; do sleep 0.3; done'");
@@ -124,21 +126,25 @@ public final class Lab implements AutoCloseable {
       up("3");
       return;
     }
-    restore(LabState.BARE);
-    String inventory = state.inventory(this).write().toString();
+    if (state == LabState.KUBERNETES) {
+      up("2", "--kubernetes", "--kubernetes-version", KubernetesPrograms.RELEASE);
+    } else {
+      restore(LabState.BARE);
+    }
+    HostsYaml inventory = state.inventory(this);
     CommandOutput installed =
         Groundwork.start(
                 Map.of("XDG_STATE_HOME", logs(state).toString()),
                 "install",
                 "-i",
-                inventory,
+                inventory.write().toString(),
                 "--output",
                 "json")
             .await(TIMEOUT)
             .expectExit(0);
-    assertThat(installed.hosts("whole")).containsExactlyElementsOf(NODES);
+    assertThat(installed.hosts("whole")).containsExactlyElementsOf(inventory.hosts());
     assertThat(installed.count("changed")).isPositive();
-    if (state == LabState.KAFKA_4_DEFAULT) {
+    if (!inventory.get("/components/security/encryption").equals("none")) {
       return;
     }
     try {
@@ -235,7 +241,7 @@ public final class Lab implements AutoCloseable {
   public HostsYaml defaultInventory() {
     return HostsYaml.read(directory().resolve("hosts.yaml"))
         .set("/components/kafka/topics/" + LabState.TOPIC, "{partitions: 3, replicas: 3}")
-        .set("/components/security/authority", directory().resolve("default-authority").toString())
+        .set("/components/security/authority", directory().resolve("operator/authority").toString())
         .set("/components/security/users/admin", "{administrator: true}")
         .set(
             "/components/security/users/app",

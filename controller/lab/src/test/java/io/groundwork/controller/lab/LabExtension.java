@@ -69,6 +69,8 @@ final class LabExtension
   public void afterAll(ExtensionContext context) {
     if (annotation(context).own()) {
       ownLab(context).close();
+    } else {
+      sharedLab(context).switchOff();
     }
   }
 
@@ -111,16 +113,32 @@ final class LabExtension
   }
 
   private static Lab sharedLab(ExtensionContext context) {
+    String prefix = annotation(context).value() == LabState.KUBERNETES ? "ik" : "it";
     return context
         .getRoot()
         .getStore(LABS)
-        .getOrComputeIfAbsent(
-            Lab.class,
-            type -> {
-              Lab.removeLeftovers();
-              return Lab.ofThisRun("it");
-            },
-            Lab.class);
+        .computeIfAbsent(prefix, SharedLab::of, SharedLab.class)
+        .lab();
+  }
+
+  /**
+   * A lab for many classes. If GROUNDWORK_LAB_OWNER has the id of a process, the lab and its
+   * snapshots stay for the next run, and that process removes them.
+   */
+  private record SharedLab(Lab lab) implements AutoCloseable {
+    private static final String OWNER = System.getenv().getOrDefault("GROUNDWORK_LAB_OWNER", "");
+
+    static SharedLab of(String prefix) {
+      Lab.removeLeftovers();
+      return new SharedLab(OWNER.isEmpty() ? Lab.ofThisRun(prefix) : Lab.named(prefix + OWNER));
+    }
+
+    @Override
+    public void close() {
+      if (OWNER.isEmpty()) {
+        lab.close();
+      }
+    }
   }
 
   private static String missingRequirement() {

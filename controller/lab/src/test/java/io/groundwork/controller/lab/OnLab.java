@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith({LostMessagesGuard.class, LabExtension.class})
 public @interface OnLab {
-  /** State of the three hosts before the first test of the class. */
+  /** State of the hosts before the first test of the class. */
   LabState value() default LabState.BARE;
 
   /** Whether the state is restored before every test. */

@@ -12,7 +12,6 @@ import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.ScriptedOperator;
 import io.groundwork.controller.lab.SettingEdits;
 import io.groundwork.controller.lab.Suite;
-import io.groundwork.controller.load.KafkaLoad;
 import io.groundwork.controller.report.Advice.Premise;
 import io.groundwork.controller.report.AdviceStep.HostTask;
 import java.util.stream.Stream;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the advice from cloned machines to a verified cluster that has all its messages. */
 @Tag(Suite.HEALTH)
-@OnLab(own = true)
+@OnLab(LabState.BARE)
 class ClonesIT {
   private final Lab lab;
   private HostsYaml inventory;
@@ -32,10 +31,10 @@ class ClonesIT {
   }
 
   @Test
-  void aWipedCloneReplacesAMemberAndAFullOneJoinsWithKraft() throws InterruptedException {
-    inventory = lab.up("4").kafka4Inventory();
-    String fourth = inventory.get("/hosts/node4/address");
-    install(inventory.remove("/hosts/node4"));
+  void aWipedCloneReplacesAMemberAndAFullOneJoinsWithKraft() {
+    startFrom(LabState.KAFKA_4);
+    lab.addHosts("4");
+    String fourth = lab.inventory().get("/hosts/node4/address");
 
     new ClonedHost(lab, "node3").from("node2");
     lab.asRoot("node3", "rm -r /var/lib/kafka /var/lib/kafka-controller");
@@ -62,9 +61,8 @@ class ClonesIT {
   }
 
   @Test
-  void aFullCloneReplacesAMemberWithZooKeeper() throws InterruptedException {
-    inventory = lab.up("3").inventory();
-    install(inventory);
+  void aFullCloneReplacesAMemberWithZooKeeper() {
+    startFrom(LabState.INSTALLED);
 
     new ClonedHost(lab, "node3").from("node2", "etc/machine-id").boot();
     assertThat(run(2, "rebuild --host node3 --dry-run"))
@@ -75,9 +73,9 @@ class ClonesIT {
         .containsExactly("3", "2");
   }
 
-  private void install(HostsYaml hosts) throws InterruptedException {
-    Groundwork.install(hosts).expectExit(0);
-    KafkaLoad.fill(lab.brokers(), LabState.TOPIC);
+  private void startFrom(LabState state) {
+    lab.restore(state);
+    inventory = state.inventory(lab);
     messages = SettingEdits.messages(lab.brokers().get(0), LabState.TOPIC);
   }
 

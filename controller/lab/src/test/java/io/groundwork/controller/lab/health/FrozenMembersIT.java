@@ -8,23 +8,20 @@ import io.groundwork.controller.lab.Lab;
 import io.groundwork.controller.lab.LabState;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.Suite;
-import io.groundwork.controller.load.KafkaLoad;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the advice for frozen members, where something else is in the way of a restart. */
 @Tag(Suite.HEALTH)
-@OnLab(own = true)
+@OnLab(LabState.BARE)
 class FrozenMembersIT {
   @ParameterizedTest
-  @ValueSource(strings = {"kafka-controller", "zookeeper"})
-  void frozenMembersReturn(String quorum, Lab lab) throws InterruptedException {
-    lab.up("3");
-    HostsYaml hosts = quorum.equals("zookeeper") ? lab.inventory() : lab.kafka4Inventory();
-    run(0, "install", hosts);
-    KafkaLoad.fill(lab.brokers(), LabState.TOPIC);
+  @CsvSource({"KAFKA_4, kafka-controller", "INSTALLED, zookeeper"})
+  void frozenMembersReturn(LabState state, String quorum, Lab lab) {
+    lab.restore(state);
+    HostsYaml hosts = state.inventory(lab);
 
     theLastBrokerOfARollingRestart(lab, hosts);
     theMajorityOfTheQuorum(lab, hosts, quorum);

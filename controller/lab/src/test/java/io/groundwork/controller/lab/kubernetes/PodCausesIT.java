@@ -2,28 +2,23 @@ package io.groundwork.controller.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.CommandOutput;
 import io.groundwork.controller.lab.Groundwork;
-import io.groundwork.controller.lab.KubernetesPrograms;
 import io.groundwork.controller.lab.Lab;
+import io.groundwork.controller.lab.LabState;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Checks the causes that only a real kubelet reports, on a cluster of one machine. */
+/** Checks the causes that only a real kubelet reports. */
 @Tag(Suite.KUBERNETES)
-@OnLab(own = true)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLab(LabState.KUBERNETES)
 class PodCausesIT {
   private static final String DEPLOYMENT =
       """
@@ -63,24 +58,12 @@ class PodCausesIT {
     this.lab = lab;
   }
 
-  @BeforeAll
-  void createCluster() {
-    lab.up("1", "--kubernetes", "--repository", "--kubernetes-version", KubernetesPrograms.RELEASE);
-    Groundwork.install(inventory()).expectExit(0);
-  }
-
-  private HostsYaml inventory() {
-    HostsYaml inventory = lab.inventory().set("/hosts/node1/roles", "[kubeadm]");
-    Stream.of("storage", "zookeeper", "kafka")
-        .forEach(name -> inventory.remove("/components/kubernetes-" + name));
-    return inventory;
-  }
-
   private CommandOutput install(Path folder, String manifest) throws IOException {
     String image = "zookeeper:" + lab.inventory().get("/components/kubernetes-zookeeper/version");
     Path file = Files.writeString(folder.resolve("pods.yaml"), manifest.replace("IMAGE", image));
     return Groundwork.install(
-        inventory()
+        LabState.KUBERNETES
+            .inventory(lab)
             .set("/components/kubeadm/cluster/manifests", "{pods: {file: %s}}".formatted(file)));
   }
 

@@ -2,27 +2,25 @@ package io.groundwork.controller.lab.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.BackedUpFolder;
 import io.groundwork.controller.lab.KubernetesPrograms;
 import io.groundwork.controller.lab.KubernetesTools;
 import io.groundwork.controller.lab.Lab;
+import io.groundwork.controller.lab.LabState;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores etcd in a running cluster, and then on its only control plane with a new system. */
 @Tag(Suite.RECOVERY)
-@OnLab(own = true)
+@OnLab(LabState.KUBERNETES)
 class EtcdRestoreIT {
   private static final String PLANE = "node1";
-  private static final String WORKER = "node2";
 
   /** A pod that prints its Secret. */
   private static final String WITNESS =
@@ -67,14 +65,7 @@ class EtcdRestoreIT {
 
   @Test
   void aDeletedSecretComesBackAndPodsLogsAndServicesWork() throws IOException {
-    lab.up("2", "--kubernetes", "--kubernetes-version", KubernetesPrograms.RELEASE);
-    HostsYaml hosts =
-        lab.kafka4Inventory()
-            .remove("/components/kubernetes-kafka")
-            .remove("/components/kubernetes-storage");
-    List.of(PLANE, WORKER).forEach(node -> hosts.set("/hosts/" + node + "/roles", "[kubeadm]"));
-    BackedUpFolder operator = BackedUpFolder.create(directory, hosts);
-    operator.run("install").expectExit(0);
+    BackedUpFolder operator = BackedUpFolder.create(directory, LabState.KUBERNETES.inventory(lab));
     Path config = directory.resolve("kubeconfig");
     operator.run("kubeconfig", "-o", config.toString()).expectExit(0);
     tools =

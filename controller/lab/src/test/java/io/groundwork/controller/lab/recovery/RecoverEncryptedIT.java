@@ -18,22 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Recovers the controllers of a cluster with TLS and logins, while clients use it. */
 @UnderLoad
 @Tag(Suite.RECOVERY)
-@OnLab(LabState.BARE)
+@OnLab(LabState.KAFKA_4_DEFAULT)
 class RecoverEncryptedIT {
   private static final String DATA = "/var/lib/kafka-controller";
 
   @Test
   void messagesOffsetsAndLoginsOutliveTheLossOfTwoControllersOfAllThreeAndOfTwoMachines(
       Lab lab, @TempDir Path folder) throws Exception {
-    Path inventory =
-        lab.kafka4Inventory()
-            .set("/components/security/encryption", "required")
-            .set("/components/security/authority", folder.resolve("authority").toString())
-            .set("/components/security/users", "{alice: {administrator: true}}")
-            .write();
-    Groundwork.run("install", "-i", inventory.toString()).expectExit(0);
-    Path files = folder.resolve("alice");
-    Groundwork.run("client", "alice", "-i", inventory.toString(), "-o", files.toString())
+    Path inventory = lab.defaultInventory().write();
+    Path files = folder.resolve("admin");
+    Groundwork.run("client", "admin", "-i", inventory.toString(), "-o", files.toString())
         .expectExit(0);
     Recoveries cluster = new Recoveries(lab, inventory, ClientSettings.read(files));
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reinstalls a host with a worker, a broker and a controller, which has no data disk. */
 @Tag(Suite.REINSTALL)
-@OnLab(LabState.BARE)
+@OnLab(LabState.KAFKA_4)
 class ReinstallWorkerIT {
   private static final String FILE = "/var/lib/kafka-connect/rows";
   private static final String SINK =

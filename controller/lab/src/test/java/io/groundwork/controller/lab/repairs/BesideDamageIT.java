@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.groundwork.controller.fixture.AdviceFollower.Ending;
 import io.groundwork.controller.fixture.HostsYaml;
 import io.groundwork.controller.lab.ClientSettings;
-import io.groundwork.controller.lab.ConnectWorkers;
 import io.groundwork.controller.lab.Lab;
+import io.groundwork.controller.lab.LabState;
 import io.groundwork.controller.lab.OnLab;
 import io.groundwork.controller.lab.ScriptedOperator;
 import io.groundwork.controller.lab.Suite;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Edits, removals and starts that go on while another host stays damaged. */
 @Tag(Suite.REPAIRS)
-@OnLab(own = true)
+@OnLab(value = LabState.BARE, eachTest = true)
 class BesideDamageIT {
   private static final String USERS = "/components/security/users";
   private static final String TOPIC = "orders";
@@ -45,13 +45,13 @@ class BesideDamageIT {
         Files.writeString(
             folder.resolve("tools.yaml"),
             "plays: [{play: Tools, hosts: node1, resources: [{directory: {path: /srv/share}}, {file: {path: /srv/share/motd, content: hello}}]}]");
+    lab.restore(LabState.CONNECT);
     inventory =
-        ConnectWorkers.add(lab.up("3").kafka4Inventory(), ConnectWorkers.VERSION, List.of("node1"))
+        LabState.CONNECT
+            .inventory(lab)
             .set("/components/playbook/files", "[" + playbook + "]")
-            .set("/components/kafka/topics", "{orders: {partitions: 1}}")
-            .set("/components/security/encryption", "required")
-            .set("/components/security/authority", folder.resolve("authority").toString())
-            .set(USERS, "{ann: {topics: {orders: [read]}}}");
+            .set("/components/kafka/topics/orders", "{partitions: 1}")
+            .set(USERS + "/ann", "{topics: {orders: [read]}}");
     run(0, "install");
 
     lab.asRoot("node2", "systemctl stop kafka; find /var/lib/kafka -mindepth 1 -delete");
@@ -81,17 +81,16 @@ class BesideDamageIT {
 
   @Test
   void aHostLeavesBesideADeadOneWithZooKeeper() throws Exception {
+    lab.addHosts("4");
     removeAndStart(
-        lab.up("4")
-            .inventory()
-            .set("/hosts/node4/roles", "[kafka]")
-            .remove("/hosts/node4/zookeeper"),
+        lab.inventory().set("/hosts/node4/roles", "[kafka]").remove("/hosts/node4/zookeeper"),
         "zookeeper");
   }
 
   @Test
   void aHostLeavesBesideADeadOneWithKRaft() throws Exception {
-    removeAndStart(lab.up("4").kafka4Inventory(), "kafka-controller");
+    lab.addHosts("4");
+    removeAndStart(lab.kafka4Inventory(), "kafka-controller");
   }
 
   private void removeAndStart(HostsYaml four, String voter) throws Exception {
