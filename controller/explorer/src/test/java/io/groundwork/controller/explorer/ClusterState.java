@@ -89,7 +89,7 @@ record ClusterState(Set<String> lines) {
   private ClusterState withoutKeysJar() {
     return new ClusterState(
         lines.stream()
-            .map(line -> line.replaceAll(":/etc/[a-z-]+/refused-keys-1.jar", ""))
+            .map(line -> line.replaceAll(":/opt/groundwork-login/refused-keys-[^ :]+", ""))
             .collect(Collectors.toSet()));
   }
 

@@ -71,7 +71,11 @@ public final class KafkaControllerComponent implements MemberComponent, Installe
 
   @Override
   public List<String> programDirectories() {
-    return List.of("/opt/kafka/", "/opt/kafka-plugins/", "/var/cache/kafka-controller/");
+    return List.of(
+        "/opt/kafka/",
+        "/opt/kafka-plugins/",
+        "/opt/groundwork-login/",
+        "/var/cache/kafka-controller/");
   }
 
   @Override

@@ -105,7 +105,7 @@ public record BrokerService(
       EnsembleIdentity identity = new EnsembleIdentity(NAME);
       files.addAll(EnsembleCertificates.files(planContext, host, identity, NAME));
     }
-    return files;
+    return files.stream().distinct().toList();
   }
 
   private static List<String> controllerData(Host host) {

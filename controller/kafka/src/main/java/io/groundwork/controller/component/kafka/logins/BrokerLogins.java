@@ -150,7 +150,7 @@ public record BrokerLogins(PlanContext planContext, Broker broker) {
       return List.of();
     }
     List<Resource> files = new ArrayList<>();
-    files.add(new Directory(LoginJar.DIRECTORY, "root", "root", "0755", false));
+    files.add(LoginJar.FOLDER);
     files.add(LoginJar.of(planContext.inventory()).file());
     files.add(new Directory(DIRECTORY, "root", "root", "0755", false));
     files.add(readable(USERS, users()));

@@ -15,6 +15,7 @@ import io.groundwork.controller.component.PlanContext;
 import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.NetworkListener;
 import io.groundwork.controller.component.kafka.cluster.RunningProcess;
+import io.groundwork.controller.component.kafka.process.KeyRefusal;
 import io.groundwork.controller.component.kafka.process.LoginJar;
 import io.groundwork.controller.component.security.SecurityChecklist;
 import io.groundwork.controller.component.security.SecuritySettings;
@@ -134,11 +135,13 @@ public record StartedLogins(Host host, Facts facts) {
       if (found == null) {
         continue;
       }
-      found.entries().stream()
+      List<String> own =
+          found.entries().stream().filter(name -> !name.startsWith(KeyRefusal.JARS)).toList();
+      own.stream()
           .map(name -> directory + "/" + name)
           .filter(path -> !kept.contains(path))
           .forEach(path -> removals.add(new BinaryFile.Reverted(path)));
-      if (wanted.isEmpty()) {
+      if (wanted.isEmpty() && own.size() == found.entries().size()) {
         removals.add(new Directory.Reverted(directory, false));
       }
     }

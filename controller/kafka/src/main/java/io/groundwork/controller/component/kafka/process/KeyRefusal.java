@@ -23,6 +23,9 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
   /** The property with the path of the list. */
   public static final String LIST = "groundwork.refused.keys";
 
+  /** Begins the names of its jars. Each service has its own, which leaves with its role. */
+  public static final String JARS = "refused-keys-";
+
   private static final String BUILDER = "io.groundwork.login.MemberPrincipalBuilder";
   private static final String PROVIDERS = "security.providers";
   private static final String ALGORITHM = "ssl.trustmanager.algorithm";
@@ -61,7 +64,7 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
 
   /** Another name restarts the members, as {@link LoginJar#PATH} does. */
   private String jarPath() {
-    return "/etc/" + service + "/refused-keys-1.jar";
+    return LoginJar.DIRECTORY + "/" + JARS + "1-" + service + ".jar";
   }
 
   /** Returns the properties for a listener that accepts the certificates of hosts. */
@@ -82,6 +85,7 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
   List<Resource> files() {
     return isUsed()
         ? List.of(
+            LoginJar.FOLDER,
             new BinaryFile(
                 jarPath(), LoginJar.of(planContext.inventory()).file().content(), "root", "0644"))
         : List.of();

@@ -1,6 +1,7 @@
 package io.groundwork.controller.component.kafka.process;
 
 import io.groundwork.agent.resource.BinaryFile;
+import io.groundwork.agent.resource.Directory;
 import io.groundwork.inventory.Inventory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 /** Groundwork's classes for brokers and controllers. */
 public record LoginJar(BinaryFile file) {
   public static final String DIRECTORY = "/opt/groundwork-login";
+  public static final Directory FOLDER = new Directory(DIRECTORY, "root", "root", "0755", false);
   public static final String PRINCIPAL_BUILDER = "io.groundwork.login.OutsidePrincipalBuilder";
   public static final String TOKEN_VALIDATOR = "io.groundwork.login.TokenValidator";
 

@@ -20,6 +20,7 @@ import io.groundwork.controller.component.kafka.cluster.Broker;
 import io.groundwork.controller.component.kafka.cluster.Brokers;
 import io.groundwork.controller.component.kafka.cluster.KafkaListeners;
 import io.groundwork.controller.component.kafka.process.ListenerLines;
+import io.groundwork.controller.component.kafka.process.LoginJar;
 import io.groundwork.controller.component.security.CompanyUsers;
 import io.groundwork.controller.component.security.EncryptionStage;
 import io.groundwork.controller.component.security.PendingUsers;
@@ -134,7 +135,7 @@ class BrokerLoginsTest {
     PlanContextBuilder without = company.withoutLogins();
     List<Resource> controller = without.resources("kafka-controller", "node1");
 
-    assertThat(without.resources("kafka", "node1").toString()).doesNotContain("groundwork-login");
+    assertThat(without.resources("kafka", "node1").toString()).doesNotContain(LoginJar.PATH);
     assertThat(without.phases("kafka")).noneMatch(phase -> phase.title().equals("Logins"));
     assertThat(company.withLogins().resources("kafka-controller", "node1")).isEqualTo(controller);
   }
@@ -158,14 +159,16 @@ class BrokerLoginsTest {
     cluster
         .facts("node1")
         .directory("/etc/kafka/logins", "kafka.keytab", "users.properties")
-        .directory("/opt/groundwork-login", "0ld.jar");
+        .directory("/opt/groundwork-login", "0ld.jar", "refused-keys-1-kafka-controller.jar");
 
     assertThat(cluster.resources("kafka", "node1").stream().map(Resource::id))
         .containsSubsequence(
             "service kafka.service",
             "no file /etc/kafka/logins/kafka.keytab",
             "no file /opt/groundwork-login/0ld.jar")
-        .doesNotContain("no file /etc/kafka/logins/users.properties");
+        .doesNotContain(
+            "no file /etc/kafka/logins/users.properties",
+            "no file /opt/groundwork-login/refused-keys-1-kafka-controller.jar");
   }
 
   @Test
