@@ -244,7 +244,9 @@ class CompanyLoginsIT {
     }
 
     installWhileAliceWrites(withoutLogins());
-    lab.asRoot("node2", "test ! -e /etc/kafka/logins; test ! -e /opt/groundwork-login");
+    lab.asRoot(
+        "node2",
+        "test ! -e /etc/kafka/logins && ! ls /opt/groundwork-login | grep -v ^refused-keys-");
     installWhileAliceWrites(inventory());
 
     assertJavaClientsHaveTheirRights(orders, etl, billing);
