@@ -175,8 +175,11 @@ class ReinstallIT {
             .set(
                 "/components/jdk",
                 "{archive: %s, sha256: %.64s}".formatted(jdk, LoopDisks.here("sha256sum $0", jdk)))
-            // The new systems run firewalld.
+            // Only the new systems run firewalld.
             .set("/components/baseline", "{firewall: open, clients: [10.77.0.0/16]}")
+            .set("/hosts/node1/accept", "[firewall]")
+            .set("/hosts/node2/accept", "[firewall]")
+            .set("/hosts/node3/accept", "[firewall]")
             .set("/components/kafka/log_dirs", "[/data/kafka]")
             .set("/components/kafka/topics", "{archive: {partitions: 3}}")
             .set("/components/kafka-controller/data_dir", "/data/controller")

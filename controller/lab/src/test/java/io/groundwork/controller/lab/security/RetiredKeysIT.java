@@ -70,6 +70,12 @@ class RetiredKeysIT {
             .remove("/hosts/node3")
             .remove("/hosts/node2/kafka-controller")
             .set("/hosts/node2/roles", "[kafka]");
+    // Otherwise these would follow the number of brokers, and restart the last one.
+    for (String kind :
+        List.of(
+            "default", "offsets.topic", "share.coordinator.state.topic", "transaction.state.log")) {
+      inventory.set("/components/kafka/properties/" + kind + ".replication.factor", "1");
+    }
     Groundwork.install(inventory).expectExit(0);
     String user = Files.readString(client(inventory).resolve("client.pem"));
     String removed = lab.asRoot("node2", "cat /etc/kafka/host.pem");
