@@ -28,7 +28,7 @@ import io.groundwork.probe.cluster.KafkaMetadataReader;
 import io.groundwork.probe.cluster.ProcessReports;
 import io.groundwork.probe.cluster.UserQuotas;
 import io.groundwork.probe.connect.WorkerGroupReader;
-import io.groundwork.probe.login.MechanismLogins;
+import io.groundwork.probe.login.PasswordLogins;
 import io.groundwork.probe.moves.CordonedDirectories;
 import io.groundwork.probe.moves.KafkaMoves;
 import io.groundwork.probe.moves.OwnThrottles;
@@ -218,7 +218,8 @@ final class KafkaHandlers {
     table.on(
         KafkaQuery.Accounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).read(q));
-    table.on(LoginQuery.Passwords.class, (q, time) -> new MechanismLogins(q, time).answer());
+    table.on(
+        LoginQuery.Passwords.class, (q, time) -> PasswordLogins.at(q.logins(), time).answer(q));
     table.on(
         KafkaQuery.ReviewAccounts.class,
         (q, time) -> new KafkaAccountChanges(admin(q.brokers()), time).review(q.wanted()));

@@ -100,6 +100,12 @@ public record KafkaAccounts(
   /** What the cluster says about the accounts, and the accounts as a change must name them. */
   public record Reviewed(WantedAccounts wanted, AccountReview review) {}
 
+  /** Returns the query that reads the accounts, and has the time to try each of these passwords. */
+  public KafkaQuery.Accounts trying(Map<String, String> tried) {
+    return new KafkaQuery.Accounts(
+        brokers, logins, tried, READ_MILLIS + LOGIN_MILLIS * tried.size());
+  }
+
   /** Returns the name under which the drift reports a user. */
   public String aspectOf(String user) {
     return KafkaQuery.Accounts.USER + user;
@@ -126,8 +132,7 @@ public record KafkaAccounts(
           (what, state) -> drift.add(KafkaResource.ofStopped(broker, "broker", what, state)));
       return drift.drift();
     }
-    QueryResult<ClusterAnswer.Accounts> result =
-        node.ask(new KafkaQuery.Accounts(brokers, logins, passwords, READ_MILLIS));
+    QueryResult<ClusterAnswer.Accounts> result = node.ask(trying(passwords));
     if (!result.isAnswered()) {
       wanted.forEach((what, state) -> drift.add(KafkaResource.unanswered(what, state)));
       return drift.drift();
@@ -249,7 +254,11 @@ public record KafkaAccounts(
     String unused =
         node.change(
             new KafkaQuery.ChangeAccounts(
-                brokers, changed, mechanisms, review(node).wanted(), CHANGE_MILLIS));
+                brokers,
+                changed,
+                mechanisms,
+                review(node).wanted(),
+                CHANGE_MILLIS + 2 * LOGIN_MILLIS * changed.size()));
     BrokerAgreement.await(this, node);
   }
 }

@@ -118,25 +118,6 @@ public final class KafkaClientProperties {
     return new ToolAnswer.Credentials(filled);
   }
 
-  /** Returns the settings for a client that logs in with a password. */
-  public static Map<String, Object> login(
-      String bootstrap, String user, String password, QueryDeadline deadline) {
-    Map<String, Object> settings = admin(bootstrap, deadline);
-    settings.remove("ssl.keystore.type");
-    settings.remove("ssl.keystore.location");
-    if (Files.exists(Path.of(GIVEN_AUTHORITY))) {
-      // The file remains when brokers go back to Groundwork's own certificates.
-      settings.remove("ssl.truststore.location");
-      settings.put("ssl.truststore.certificates", authoritiesForClients());
-    }
-    settings.put("security.protocol", "SASL_SSL");
-    settings.put("sasl.mechanism", "SCRAM-SHA-512");
-    settings.put(
-        "sasl.jaas.config",
-        jaasConfig("org.apache.kafka.common.security.scram.ScramLoginModule", user, password));
-    return settings;
-  }
-
   /**
    * Returns the CAs of the certificates that brokers may show to clients with a password, as PEM.
    */

@@ -11,6 +11,7 @@ import io.groundwork.probe.client.AdminFutures;
 import io.groundwork.probe.client.AdminPages;
 import io.groundwork.probe.client.ClientErrors.UnansweredException;
 import io.groundwork.probe.client.QueryDeadline;
+import io.groundwork.probe.login.PasswordLogins;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class KafkaAccountChanges {
   /** Rights for each request. A controller refuses an operation with more than 10,000 records. */
   private static final int CHANGES = 1000;
 
+  /** Passwords for each request. Its time limit runs while the client hashes them. */
+  private static final int PASSWORDS = 50;
+
   /** The metadata.version 3.9-IV0. */
   private static final int LAST_LEVEL_OF_KAFKA_3 = 21;
 
@@ -47,14 +51,14 @@ public final class KafkaAccountChanges {
       throws UnansweredException, InterruptedException {
     StoredAccounts stored = StoredAccounts.read(admin, deadline);
     Map<String, String> found = new TreeMap<>();
-    List<String> known = new ArrayList<>();
+    Map<String, String> known = new TreeMap<>(query.passwords());
+    known.keySet().retainAll(stored.passwords().keySet());
     for (String user : stored.passwords().keySet()) {
       found.put(KafkaQuery.Accounts.USER + user, "not listed");
-      if (query.passwords().containsKey(user)) {
-        known.add(user);
-      }
     }
-    found.putAll(new PasswordLogins(query.logins(), query.passwords(), deadline).states(known));
+    if (!known.isEmpty()) {
+      found.putAll(PasswordLogins.at(query.logins(), deadline).compare(known));
+    }
     stored.acls().forEach(acl -> found.put(AclBindings.describe(acl), GRANTED));
     return new ClusterAnswer.Accounts(found);
   }
@@ -212,7 +216,9 @@ public final class KafkaAccountChanges {
     List<UserScramCredentialAlteration> changes = new ArrayList<>();
     passwords.forEach(
         (user, password) -> changes.add(new UserScramCredentialUpsertion(user, kind, password)));
-    alter(changes);
+    for (List<UserScramCredentialAlteration> page : AdminPages.split(changes, PASSWORDS)) {
+      alter(page);
+    }
   }
 
   private void alter(List<UserScramCredentialAlteration> alterations)

@@ -12,6 +12,9 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.security.sasl.AuthenticationException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -44,15 +47,25 @@ final class SaslConnection implements AutoCloseable {
   static SaslConnection open(SaslListener listener, String mechanism, QueryDeadline deadline)
       throws IOException {
     String authority = Files.readString(Path.of(listener.authority()));
-    return open(
-        new InetSocketAddress(listener.address(), listener.port()), authority, mechanism, deadline);
+    var address = new InetSocketAddress(listener.address(), listener.port());
+    return open(address, ProviderHttp.trusting(authority).createSocket(), mechanism, deadline);
   }
 
-  /** Connects to a broker whose certificate is from one of the CAs in a PEM text. */
-  static SaslConnection open(
-      InetSocketAddress listener, String authority, String mechanism, QueryDeadline deadline)
+  /** Also requires that the broker's certificate is for this address, as Kafka's clients do. */
+  static SaslConnection verified(
+      InetSocketAddress listener, SSLSocketFactory tls, String mechanism, QueryDeadline deadline)
       throws IOException {
-    SaslConnection connection = new SaslConnection(ProviderHttp.trusting(authority).createSocket());
+    SSLSocket socket = (SSLSocket) tls.createSocket();
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    return open(listener, socket, mechanism, deadline);
+  }
+
+  private static SaslConnection open(
+      InetSocketAddress listener, Socket socket, String mechanism, QueryDeadline deadline)
+      throws IOException {
+    SaslConnection connection = new SaslConnection(socket);
     try {
       connection.begin(listener, mechanism, deadline);
       return connection;
@@ -64,6 +77,7 @@ final class SaslConnection implements AutoCloseable {
 
   private void begin(InetSocketAddress listener, String mechanism, QueryDeadline deadline)
       throws IOException {
+    socket.setTcpNoDelay(true);
     socket.connect(listener, deadline.remainingMillis());
     socket.setSoTimeout(deadline.remainingMillis());
     SaslHandshakeRequestData offer = new SaslHandshakeRequestData().setMechanism(mechanism);

@@ -6,6 +6,8 @@ import io.groundwork.agent.query.SaslMechanism;
 import io.groundwork.agent.resource.KafkaAccounts;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,21 @@ class ScramMechanismsTest {
     cluster.install(withSha256("bob"));
 
     assertThat(cluster.usersAfterRestart(ScramMechanism.SCRAM_SHA_256)).containsExactly("bob");
+  }
+
+  @Test
+  void moreUsersThanOneRequestTakesGetTheirPasswordsAndTheTimeToTryThem() throws Exception {
+    String[] users =
+        IntStream.rangeClosed(0, FakeAccounts.MOST_CHANGES)
+            .mapToObj(i -> "app" + i)
+            .toArray(String[]::new);
+    KafkaAccounts accounts = Listing.keeping(users);
+
+    cluster.install(accounts);
+
+    assertThat(cluster.users()).isEqualTo(Set.of(users));
+    assertThat(accounts.trying(accounts.passwords()).timeoutMillis())
+        .isGreaterThan(100 * users.length);
   }
 
   private static KafkaAccounts withSha256(String user) {

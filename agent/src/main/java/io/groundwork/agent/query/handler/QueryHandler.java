@@ -25,6 +25,7 @@ import io.groundwork.agent.query.ExecResult;
 import io.groundwork.agent.query.FormerMembers;
 import io.groundwork.agent.query.FormerProcesses;
 import io.groundwork.agent.query.FormerQuery;
+import io.groundwork.agent.query.KafkaQuery;
 import io.groundwork.agent.query.KubernetesQuery;
 import io.groundwork.agent.query.LogPage;
 import io.groundwork.agent.query.LoginQuery;
@@ -49,6 +50,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -56,6 +58,9 @@ import java.util.stream.Stream;
 /** Answers queries, either in the agent or with the probe. */
 public final class QueryHandler implements AutoCloseable {
   private static final Path ROOT = Path.of("/");
+
+  /** Up to this number, the start of a second probe costs more than it saves. */
+  private static final int FEW_PASSWORDS = 64;
 
   /** What the agent answers itself, by the type of a query or of its family. */
   private final Map<Class<?>, Function<NodeQuery<?>, Answer>> handlers = new LinkedHashMap<>();
@@ -65,6 +70,10 @@ public final class QueryHandler implements AutoCloseable {
   private final UserCommand userCommand = new UserCommand();
   private final Path probeDirectory;
   private final ProbeProcess probe;
+
+  /** Has Java's optimizing compiler, with which a password is hashed three times as fast. */
+  private final ProbeProcess hashing;
+
   private final HostDownloader downloader;
   private final PluginScanner plugins = new PluginScanner(new SystemCommands());
   private final DecompressingProbes decompressing;
@@ -76,6 +85,8 @@ public final class QueryHandler implements AutoCloseable {
   public QueryHandler(Path probe, HostDownloader downloader) {
     this.probeDirectory = probe;
     this.probe = new ProbeProcess(probe, clientLog);
+    this.hashing =
+        new ProbeProcess(probe, clientLog, List.of("-XX:TieredStopAtLevel=4"), List.of());
     this.decompressing = new DecompressingProbes(probe, clientLog);
     this.downloader = downloader;
   }
@@ -175,7 +186,15 @@ public final class QueryHandler implements AutoCloseable {
     }
     return query instanceof MirrorQuery.Decompressing<?> reading
         ? decompressing.ask(query, reading.libraries())
-        : probe.ask(query);
+        : (hashesManyPasswords(query) ? hashing : probe).ask(query);
+  }
+
+  private static boolean hashesManyPasswords(NodeQuery<?> query) {
+    return (query instanceof KafkaQuery.Accounts read && read.passwords().size() > FEW_PASSWORDS)
+        || (query instanceof KafkaQuery.ChangeAccounts change
+            && change.passwords().size() > FEW_PASSWORDS)
+        || (query instanceof LoginQuery.Passwords logins
+            && logins.passwords().size() > FEW_PASSWORDS);
   }
 
   private Answer ownPrograms() {
@@ -236,6 +255,7 @@ public final class QueryHandler implements AutoCloseable {
   @Override
   public void close() {
     probe.close();
+    hashing.close();
     decompressing.close();
   }
 }

@@ -42,7 +42,6 @@ final class CredentialChange {
 
   private static final String USER = KafkaQuery.Accounts.USER;
   private static final int FINGERPRINT_LENGTH = 24;
-  private static final int QUERY_MILLIS = 30_000;
 
   private final PlanContext planContext;
   private final Inventory inventory;
@@ -125,9 +124,7 @@ final class CredentialChange {
   QueryResult<ClusterAnswer.Accounts> ask(Map<String, String> passwords) {
     Planned planned = accounts.orElseThrow();
     KafkaAccounts resource = (KafkaAccounts) planned.resource();
-    return nodeQueries.ask(
-        planned.host(),
-        new KafkaQuery.Accounts(resource.brokers(), resource.logins(), passwords, QUERY_MILLIS));
+    return nodeQueries.ask(planned.host(), resource.trying(passwords));
   }
 
   /**
