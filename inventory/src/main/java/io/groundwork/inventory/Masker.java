@@ -2,8 +2,12 @@ package io.groundwork.inventory;
 
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,30 +27,59 @@ public final class Masker {
 
   private static final int SHORTEST_LINE = 8;
 
-  /** Longest first, so that a secret that contains another one is masked completely. */
-  private final List<String> texts;
+  /** The bits of a hash for each character. */
+  private static final int BITS = 5;
+
+  /** The secrets by their first characters, so that one pass over a text finds any of thousands. */
+  private final Map<String, List<String>> byStart = new HashMap<>();
+
+  /** The {@link #hash} of each start. It spares most places of a text the look-up. */
+  private final BitSet starts = new BitSet();
 
   public Masker(List<Secret> secrets) {
-    if (secrets.isEmpty()) {
-      texts = List.of();
-      return;
-    }
-    TreeSet<String> all = new TreeSet<>(new LongestFirst());
+    Set<String> all = new HashSet<>();
     for (Secret secret : secrets) {
       collect(secret.reveal(), all);
     }
-    texts = new ArrayList<>(all);
+    for (String text : all) {
+      byStart.computeIfAbsent(text.substring(0, SHORTEST), _ -> new ArrayList<>()).add(text);
+      starts.set(text.chars().limit(SHORTEST).reduce(0, Masker::hash));
+    }
   }
 
   /** Returns the text with every secret replaced. */
   public String mask(String text) {
+    if (byStart.isEmpty()) {
+      return text;
+    }
+    Set<String> found = new TreeSet<>(new LongestFirst());
+    int hash = 0;
+    // With the launcher's compiler settings, this is faster than charAt.
+    char[] all = text.toCharArray();
+    for (int end = 0; end < all.length; end++) {
+      hash = hash(hash, all[end]);
+      int at = end + 1 - SHORTEST;
+      if (starts.get(hash) && at >= 0) {
+        for (String secret : byStart.getOrDefault(text.substring(at, at + SHORTEST), List.of())) {
+          if (text.startsWith(secret, at)) {
+            found.add(secret);
+          }
+        }
+      }
+    }
     String masked = text;
-    for (String secret : texts) {
+    for (String secret : found) {
       masked = masked.replace(secret, MASK);
     }
     return masked;
   }
 
+  /** Adds a character to a hash, which depends only on the last {@value #SHORTEST} of them. */
+  private static int hash(int before, int character) {
+    return ((before << BITS) ^ character) & ((1 << (BITS * SHORTEST)) - 1);
+  }
+
+  /** A secret that contains another one must be masked completely. */
   private static final class LongestFirst implements Comparator<String>, Serializable {
     private static final long serialVersionUID = 1L;
 

@@ -3,6 +3,7 @@ package io.groundwork.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.AlphaChars;
@@ -33,6 +34,15 @@ class MaskerTest {
   @Test
   void emptyAndVeryShortSecretsAreNotMasked() {
     assertThat(mask("a cab", "", "a", "cab")).isEqualTo("a cab");
+  }
+
+  @Test
+  void ofManySecretsWithTheSameStartThoseInTheTextAreMasked() {
+    String[] secrets =
+        IntStream.range(0, 1000).mapToObj(i -> "pass-" + i + "!").toArray(String[]::new);
+
+    assertThat(mask("pass-7! pass-x! pas pass-999!", secrets))
+        .isEqualTo("******** pass-x! pas ********");
   }
 
   @Property

@@ -95,7 +95,10 @@ final class ConsoleView implements EventView {
     // something.
     boolean isQuiet =
         event instanceof Event.HostActivity hostActivity && hostActivity.activity().isEmpty();
-    if (!line.isEmpty() || isQuiet || isDue()) {
+    if (event instanceof ResultEvent.LogMessage && !style.isScreen() && isNothingHeld()) {
+      // A pipe gets them in blocks. The next other output, or an idle host, flushes the rest.
+      write(line, false);
+    } else if (!line.isEmpty() || isQuiet || isDue()) {
       print(area.clear() + release() + line + live());
     }
   }
@@ -128,6 +131,9 @@ final class ConsoleView implements EventView {
 
   /** Returns the lines of what was held back, with advice that events share printed once. */
   private String release() {
+    if (isNothingHeld()) {
+      return "";
+    }
     StringBuilder text = new StringBuilder();
     phaseLines.release(style).forEach(l -> text.append(LineWrap.wrap(l, columns)).append('\n'));
     lines.merged(held).forEach(each -> text.append(LineWrap.wrap(each, columns)));
@@ -156,13 +162,16 @@ final class ConsoleView implements EventView {
   }
 
   private void print(String text) {
-    if (text.isEmpty()) {
-      return;
-    }
-    lastPrinted = runState.now();
+    lastPrinted = text.isEmpty() ? lastPrinted : runState.now();
+    write(text, true);
+  }
+
+  private void write(String text, boolean flushes) {
     try {
       out.write(text);
-      out.flush();
+      if (flushes) {
+        out.flush();
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to the console: " + e.getMessage(), e);
     }

@@ -36,8 +36,9 @@ final class TerminalSanitizer {
   }
 
   private static int firstBad(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (isBad(text.charAt(i))) {
+    char[] all = text.toCharArray();
+    for (int i = 0; i < all.length; i++) {
+      if ((all[i] < ' ' || all[i] > '~') && isBad(all[i])) {
         return i;
       }
     }

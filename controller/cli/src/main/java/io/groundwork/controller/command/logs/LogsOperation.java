@@ -12,6 +12,7 @@ import io.groundwork.controller.engine.facts.Access;
 import io.groundwork.controller.engine.facts.ClusterReader;
 import io.groundwork.controller.engine.facts.DescribedArchives;
 import io.groundwork.controller.engine.gate.SupportDiagnoses;
+import io.groundwork.controller.report.Event;
 import io.groundwork.controller.report.InvalidInputException;
 import io.groundwork.controller.report.ResultEvent;
 import io.groundwork.inventory.Host;
@@ -75,6 +76,8 @@ record LogsOperation(LogPage.Filter filter, Mode mode, BooleanSupplier isOutputL
     origins.forEach(origin -> streams.add(new LogStream(context, origin, filter, page)));
     merge(context, streams);
     while (mode == Mode.FOLLOW && !streams.isEmpty() && !isOutputLost.getAsBoolean()) {
+      // Prints what the console has buffered.
+      context.report(new Event.HostActivity(origins.getFirst().host(), ""));
       pause(context);
       merge(context, streams);
     }

@@ -176,6 +176,12 @@ class LogsOperationTest {
             });
 
     assertThat(shown).containsExactly("node1 kafka a", "node2 kafka b");
+    assertThat(scenario.events(Event.class))
+        .as("the console prints what it has buffered before the pause")
+        .containsSubsequence(
+            scenario.events(ResultEvent.LogMessage.class).getFirst(),
+            new Event.HostActivity("node1", ""),
+            scenario.events(ResultEvent.LogMessage.class).get(1));
   }
 
   @Test
