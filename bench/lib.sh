@@ -20,11 +20,11 @@ earlier_release() {
 # now: milliseconds.
 now() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
-# timed COMMAND…: sets millis. The command's output goes to $log, and is shown if it fails.
+# timed COMMAND…: sets millis. The command reads the file $input, if that is set. Its output goes to $log, and is shown if it fails.
 timed() {
   local began
   began=$(now)
-  "$@" >"$log" 2>&1 </dev/null || { tail -n 20 "$log" >&2; echo "bench: failed: $*" >&2; exit 1; }
+  "$@" >"$log" 2>&1 <"${input:-/dev/null}" || { tail -n 20 "$log" >&2; echo "bench: failed: $*" >&2; exit 1; }
   millis=$(($(now) - began))
 }
 
@@ -49,6 +49,11 @@ repeated() {
   done
   echo "bench: ${*:3}: ${times[*]} ms" >&2
   millis=$(median "${times[@]}")
+}
+
+# expect_lines N PATTERN: the last timed command must have printed N such lines.
+expect_lines() {
+  [ "$(LC_ALL=C grep -c -- "$2" "$log")" -eq "$1" ] || { echo "bench: the output does not have $1 lines with '$2'" >&2; exit 1; }
 }
 
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : int((v[NR / 2] + v[NR / 2 + 1]) / 2) }'; }
@@ -86,4 +91,41 @@ table() {
 machine() {
   printf '%s cores (%s) with %s GiB of memory, %s' "$(nproc)" "$(sed -nE '/^model name/{s/^[^:]*: *//p;q}' /proc/cpuinfo)" \
     "$(awk '/^MemTotal:/ { printf "%.0f", $2 / 1048576 }' /proc/meminfo)" "$(sed -nE 's/^PRETTY_NAME="(.*)"$/\1/p' /etc/os-release)"
+}
+
+# The next three compare at the scales 1 and 10. The part declares the array titles, and the maps ours, theirs and memory. It sets scale, and
+# check to a command that judges the last run.
+
+# by_hand TITLE COMMAND…
+by_hand() {
+  repeated "$runs" true "${@:2}"
+  theirs[$scale$1]=$millis
+  "${check[@]}"
+  [ "$scale" != 1 ] || titles+=("$1")
+}
+
+# by_groundwork TITLE ARGUMENTS…: $prepare, if that is set, runs before each run.
+by_groundwork() {
+  local times=() sizes=()
+  while [ ${#times[@]} -lt "$runs" ]; do
+    "${prepare:-true}"
+    with_usage "$root/groundwork" "${@:2}"
+    times+=("$millis") sizes+=("$megabytes")
+  done
+  echo "bench: ${*:2}: ${times[*]} ms, ${sizes[*]} MB, load $(cut -d' ' -f1 /proc/loadavg)" >&2
+  ours[$scale$1]=$(median "${times[@]}") memory[$scale$1]=$(median "${sizes[@]}")
+  "${check[@]}"
+}
+
+# comparisons HEADING
+comparisons() {
+  local title scale cells
+  table "$1" Small Ratio Large Ratio Growth "Groundwork's memory"
+  for title in "${titles[@]}"; do
+    cells=()
+    for scale in 1 10; do
+      cells+=("$(seconds "${ours[$scale$title]}") : $(seconds "${theirs[$scale$title]}")" "$(fraction "${ours[$scale$title]}" "${theirs[$scale$title]}")")
+    done
+    row "$title" "${cells[@]}" "$(ratio "${ours[10$title]}" "${ours[1$title]}")" "${memory[1$title]} MB, ${memory[10$title]} MB"
+  done
 }
