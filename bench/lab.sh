@@ -14,11 +14,13 @@ lab() { "$root/vagrant/nspawn/lab" "$1" --name "$lab_name" "${@:2}" >/dev/null; 
 
 lab_remove() { [ "$lab_is_ours" = no ] || lab down; }
 
-# new_lab N: creates bare hosts. Only Ansible needs the Python on them.
+# new_lab N: creates bare hosts. Only Ansible needs the Python on them. With security=default, their inventory has TLS and logins.
 new_lab() {
+  local options=(--include python3)
+  [ "${security:-none}" = default ] || options+=(--open)
   lab_is_ours=yes
   lab down
-  lab up "$1" --open --include python3
+  lab up "$1" "${options[@]}"
   read_lab
 }
 
@@ -41,6 +43,7 @@ read_lab() {
   kafka_version=$(sed -E 's/.*-(.*)\.tgz$/\1/' <<<"$kafka_archive")
   zookeeper_archive=$(sed -nE 's/^    archive: (.*apache-zookeeper-.*)$/\1/p' "$inventory")
   cluster_id=YmVuY2htYXJrLWthZmthNA
+  if grep -q 'encryption: none' "$inventory"; then tls=false; else tls=true; fi
 }
 
 # on INDEX COMMAND: runs the command on a host, with OpenSSH's client.
@@ -103,7 +106,7 @@ ansible_inventory() {
     printf '%s\n' '[controllers]' 'node[1:3]' '[all:vars]' ansible_user=vagrant "ansible_ssh_private_key_file=$lab_directory/id_ed25519" \
       "ansible_ssh_common_args=-o UserKnownHostsFile=$lab_directory/known_hosts -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes" \
       "cluster_id=$cluster_id" "jdk_archive=$jdk_archive" "jdk_version=$jdk_version" "kafka_archive=$kafka_archive" \
-      "kafka_version=$kafka_version" "kafka_properties=${kafka_properties[*]}"
+      "kafka_version=$kafka_version" "tls=$tls" "key_folder=$lab_directory/keys" "kafka_properties=${kafka_properties[*]}"
   } >"$lab_directory/ansible.ini"
 }
 

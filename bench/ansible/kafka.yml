@@ -1,6 +1,7 @@
 # Installs Kafka 4, and changes one host after the other, each only while all replicas are in sync.
 # With -e '{fresh: true}', for a new cluster or a new machine, it works on all hosts at once and checks nothing.
 # Every host has a broker. Those in the group 'controllers' have a controller, too.
+# With tls=true, which only a fresh run supports, it also sets up TLS, logins and ACLs, with keys in the local key_folder.
 - hosts: all
   become: true
   serial: "{{ '100%' if fresh | default(false) else 1 }}"
@@ -46,6 +47,27 @@
 
     - name: current link
       ansible.builtin.file: {src: "{{ kafka_version }}", path: /opt/kafka/current, state: link}
+
+    - when: tls | bool
+      block:
+        - name: certificate authority
+          ansible.builtin.command: {cmd: "{{ playbook_dir }}/../certificate {{ key_folder }}", creates: "{{ key_folder }}/authority.pem"}
+          delegate_to: localhost
+          become: false
+          run_once: true
+
+        - name: certificate
+          ansible.builtin.command:
+            cmd: "{{ playbook_dir }}/../certificate {{ key_folder }} {{ inventory_hostname }} {{ hostvars[inventory_hostname].ansible_host }}"
+            creates: "{{ key_folder }}/{{ inventory_hostname }}.pem"
+          delegate_to: localhost
+          become: false
+
+        - name: key and certificates on the host
+          ansible.builtin.copy: {src: "{{ key_folder }}/{{ item.from }}.pem", dest: "/etc/kafka/{{ item.to }}.pem", group: kafka, mode: "0640"}
+          loop:
+            - {from: "{{ inventory_hostname }}", to: host}
+            - {from: authority, to: authority}
 
     - name: configuration
       ansible.builtin.template: {src: kraft.properties.j2, dest: "/etc/kafka/{{ item }}.properties", mode: "0644"}
