@@ -52,7 +52,9 @@ final class AgentClassDataTraining {
     Server server = new Server(reader, back, agentDirectory, new LiveMachine(), 60_000);
     Thread serving = new Thread(() -> serve(server), "serve");
     serving.start();
-    ask(to, new FrameReader<>(replies, Reply.class));
+    FrameReader<Reply> from = new FrameReader<>(replies, Reply.class);
+    ask(to, from);
+    TrainingServer.train(tls -> askTls(to, from, tls));
     to.close();
     try {
       serving.join();
@@ -92,7 +94,24 @@ final class AgentClassDataTraining {
     to.send(6, new Request.Query(new NodeQuery.Srvr("127.0.0.1", 1, false, 500)));
     to.send(7, new Request.Query(new NodeQuery.ZkTree("127.0.0.1:1", List.of("/"), 0, 500)));
     to.send(8, new Request.Apply(List.of()));
-    for (int open = 8; open > 0; ) {
+    awaitReplies(from, 8);
+  }
+
+  private static void askTls(FrameWriter<Request> to, FrameReader<Reply> from, TrainingServer tls)
+      throws IOException {
+    String host = TrainingServer.ADDRESS;
+    int millis = TrainingServer.LIMIT_MILLIS;
+    PortResults.Target port = new PortResults.Target(host, tls.port(), PortResults.Protocol.TLS);
+    String trusted = tls.authority().toString();
+    to.send(9, new Request.Query(new PortResults.Query(List.of(port), millis)));
+    to.send(10, new Request.Query(new NodeQuery.TlsServer(host, tls.port(), millis)));
+    to.send(
+        11, new Request.Query(new NodeQuery.TlsClient(host, tls.port(), host, trusted, millis)));
+    awaitReplies(from, 3);
+  }
+
+  private static void awaitReplies(FrameReader<Reply> from, int count) throws IOException {
+    for (int open = count; open > 0; ) {
       Frame<Reply> reply = from.next();
       if (reply == null) {
         throw new IOException("training ended early");

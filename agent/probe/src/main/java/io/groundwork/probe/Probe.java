@@ -9,6 +9,7 @@ import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
 import io.groundwork.agent.wire.ProtocolException.TooLargeException;
 import io.groundwork.agent.wire.Request;
+import io.groundwork.probe.client.TlsWarmUp;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -32,6 +33,9 @@ public final class Probe {
     System.setOut(System.err);
     // Disables Kerberos, which is not used here and whose detection needs time and name lookups.
     System.setProperty("zookeeper.sasl.client", "false");
+    // Each client puts its PEM key into a key store in memory, and takes it out again. The probe
+    // never writes such a store, so stretching its empty password protects nothing.
+    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     int exit = 0;
     try {
       if (arguments.length > 0 && arguments[0].equals("--train")) {
@@ -47,6 +51,7 @@ public final class Probe {
   }
 
   private void serve() throws IOException {
+    DaemonThreads.start("TLS warm-up", TlsWarmUp::run);
     FileInputStream in = new FileInputStream(FileDescriptor.in);
     FrameReader<Request.Query> reader = new FrameReader<>(in, Request.Query.class);
     for (Frame<Request.Query> next = reader.next(); next != null; next = reader.next()) {

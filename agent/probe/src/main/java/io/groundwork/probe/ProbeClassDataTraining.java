@@ -1,5 +1,6 @@
 package io.groundwork.probe;
 
+import io.groundwork.agent.TrainingServer;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.Answer.PartitionReplicas;
 import io.groundwork.agent.query.BrokerSet;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -66,6 +68,7 @@ final class ProbeClassDataTraining {
     System.err.println(travel(new Answer.Text(""), Answer.class));
     count();
     KafkaClasses.load(nobody);
+    TrainingServer.train(KafkaClasses::connect);
   }
 
   /** Runs the first query of every gate, as if a server had answered. */
@@ -112,7 +115,7 @@ final class ProbeClassDataTraining {
   private ProbeClassDataTraining() {}
 
   /** Loads the classes that Kafka's producer and consumer need before they have a connection. */
-  private static final class KafkaClasses {
+  static final class KafkaClasses {
 
     static void load(String nobody) {
       QueryDeadline deadline = new QueryDeadline(500);
@@ -124,6 +127,21 @@ final class ProbeClassDataTraining {
       consumer.poll(Duration.ofMillis(deadline.remainingMillis()));
       consumer.close(CloseOptions.timeout(Duration.ZERO));
       loadProtocol();
+    }
+
+    static void connect(TrainingServer server) throws IOException {
+      Map<String, Object> settings =
+          KafkaClientProperties.admin(
+              "SSL://" + TrainingServer.ADDRESS + ":" + server.port(),
+              new QueryDeadline(SHORT_MILLIS));
+      settings.put("ssl.keystore.location", server.key().toString());
+      settings.put("ssl.truststore.location", server.authority().toString());
+      Admin admin = Admin.create(settings);
+      try {
+        server.awaitRequest();
+      } finally {
+        admin.close(Duration.ZERO);
+      }
     }
 
     /**

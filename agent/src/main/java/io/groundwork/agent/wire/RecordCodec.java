@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class RecordCodec implements Codec {
   /** Null in most runs. Reading the first annotation would take a tenth of an agent's start. */
   private static final Set<String> USUALLY_NULL =
-      Set.of("Locked.whyUnwritable", "Outcome.error", "FileSystemId.uuid", "ProcessHealth.crash");
+      Set.of(
+          "Locked.whyUnwritable",
+          "Outcome.error",
+          "FileSystemId.uuid",
+          "ProcessHealth.crash",
+          "ProcessHealth.lostLog");
 
   private final Class<?> type;
   private final RecordComponent[] components;

@@ -142,7 +142,7 @@ public final class KafkaClientProperties {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  /** Returns a number that changes when the host gets another key. */
+  /** Returns a number that changes when the host gets another key; 0 if it has none. */
   static long keyVersion() {
     return Path.of(certificateDirectory(DIRECTORIES), "host.pem").toFile().lastModified();
   }

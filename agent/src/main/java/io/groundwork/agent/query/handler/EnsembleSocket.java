@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -21,6 +22,11 @@ import javax.net.ssl.TrustManager;
 /** Encrypts connections to ZooKeeper members, with the certificate of this host. */
 final class EnsembleSocket {
   private static final char[] NO_PASSWORD = {};
+
+  /** The store never leaves the memory. Java would stretch its empty password 10,000 times. */
+  private static final KeyStore.PasswordProtection IN_MEMORY =
+      new KeyStore.PasswordProtection(
+          NO_PASSWORD, "PBEWithHmacSHA256AndAES_256", new PBEParameterSpec(new byte[16], 1));
 
   private EnsembleSocket() {}
 
@@ -46,7 +52,10 @@ final class EnsembleSocket {
       String own = read(identity.keyPath());
       KeyStore store =
           TrustStores.of(List.of(PemText.certificates(read(identity.authorityPath()))));
-      store.setKeyEntry("host", PemText.privateKey(own), NO_PASSWORD, PemText.certificates(own));
+      store.setEntry(
+          "host",
+          new KeyStore.PrivateKeyEntry(PemText.privateKey(own), PemText.certificates(own)),
+          IN_MEMORY);
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, NO_PASSWORD);

@@ -121,6 +121,11 @@ final class ProbeProcess implements AutoCloseable {
       // just enough heap for a cluster within ClusterLimits.
       command.addAll(
           List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-Xmx384m"));
+      // The arithmetic of TLS handshakes compiles early.
+      command.add("-XX:CompileCommand=quiet");
+      command.add("-XX:CompileCommand=CompileThresholdScaling,sun.security.util.math.*::*,0.04");
+      // Mapping the archive at its original address avoids relocating it.
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
       // Java 17 maps the archive's objects only with this collector.
       command.addAll(List.of("-XX:+UseG1GC", "-XX:ParallelGCThreads=1"));
       command.add("-XX:-UsePerfData");

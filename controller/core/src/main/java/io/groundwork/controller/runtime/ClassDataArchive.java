@@ -38,6 +38,15 @@ final class ClassDataArchive {
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.01",
           "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
+          // So does the arithmetic of TLS handshakes.
+          "-XX:CompileCommand=CompileThresholdScaling,sun.security.util.math.*::*,0.1",
+          // Statistics for the optimizing compiler slow down code that is mostly never optimized.
+          "-XX:-C1ProfileBranches",
+          "-XX:-C1ProfileCalls",
+          "-XX:-C1ProfileVirtualCalls",
+          "-XX:-C1ProfileInlinedCalls",
+          "-XX:-C1ProfileCheckcasts",
+          "-XX:TypeProfileLevel=0",
           // Reflection would generate a class for each accessor, which costs more than it saves.
           // The first option prevents that on Java 17, the second on later versions.
           "-Dsun.reflect.inflationThreshold=1000",

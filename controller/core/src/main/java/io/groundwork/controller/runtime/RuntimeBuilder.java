@@ -14,7 +14,7 @@ import java.util.HexFormat;
 /** Builds a runtime: first the image with the agent, and later the probe for that image. */
 final class RuntimeBuilder {
   /** Must be increased whenever the build steps change, so that old bundles are not reused. */
-  static final int RECIPE = 6;
+  static final int RECIPE = 7;
 
   private final RuntimeJdk jdk;
   private final Path programs;
