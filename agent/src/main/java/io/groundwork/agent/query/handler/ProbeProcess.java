@@ -3,6 +3,7 @@ package io.groundwork.agent.query.handler;
 import io.groundwork.agent.node.Slowness;
 import io.groundwork.agent.query.Answer;
 import io.groundwork.agent.query.NodeQuery;
+import io.groundwork.agent.query.ProbeOptions;
 import io.groundwork.agent.wire.Frame;
 import io.groundwork.agent.wire.FrameReader;
 import io.groundwork.agent.wire.FrameWriter;
@@ -96,6 +97,7 @@ final class ProbeProcess implements AutoCloseable {
    */
   private static final class ProbeCommand {
     private static final String JAR = "groundwork-probe.jar";
+    private static final String CACHE = "probe.aot";
     private static final String ARCHIVE = "probe.jsa";
 
     static ProcessBuilder of(Path directory, List<String> options, List<String> libraries)
@@ -111,27 +113,12 @@ final class ProbeProcess implements AutoCloseable {
         Path directory, List<String> options, List<String> libraries) {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      // Otherwise the JVM would write warnings to standard output, which is used for frames.
-      command.add("-Xlog:disable");
-      command.add("-Xlog:all=error:stderr");
-      if (Files.isRegularFile(directory.resolve(ARCHIVE))) {
+      command.addAll(ProbeOptions.ALL);
+      if (Files.isRegularFile(directory.resolve(CACHE))) {
+        command.add("-XX:AOTCache=" + CACHE);
+      } else if (Files.isRegularFile(directory.resolve(ARCHIVE))) {
         command.add("-XX:SharedArchiveFile=" + ARCHIVE);
       }
-      // The probe lives for seconds. So it uses only the fast compiler, with higher thresholds, and
-      // just enough heap for a cluster within ClusterLimits.
-      command.addAll(
-          List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-Xmx384m"));
-      // The arithmetic of TLS handshakes compiles early.
-      command.add("-XX:CompileCommand=quiet");
-      command.add("-XX:CompileCommand=CompileThresholdScaling,sun.security.util.math.*::*,0.04");
-      // Mapping the archive at its original address avoids relocating it.
-      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
-      // Java 17 maps the archive's objects only with this collector.
-      command.addAll(List.of("-XX:+UseG1GC", "-XX:ParallelGCThreads=1"));
-      command.add("-XX:-UsePerfData");
-      // Since Java 18, reflection would otherwise create method handles, which does not pay off for
-      // few calls.
-      command.add("-Djdk.reflect.useNativeAccessorOnly=true");
       command.addAll(options);
       // The path is relative, since the class-data archive is valid only for a class path that
       // begins the same.

@@ -1,6 +1,6 @@
 package io.groundwork.controller.runtime;
 
-import io.groundwork.agent.ClassListLambdas;
+import io.groundwork.agent.query.ProbeOptions;
 import io.groundwork.controller.runtime.RuntimeImage.JdkTools;
 import io.groundwork.controller.runtime.RuntimeImage.Program;
 import io.groundwork.controller.runtime.RuntimeProvider.RuntimeBuildException;
@@ -8,23 +8,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.zip.ZipFile;
+import java.util.stream.Stream;
 
 /**
  * Builds the class-data archive of a program. It contains the classes in the memory layout of the
- * JVM, so that they are mapped instead of parsed at every start.
+ * JVM, so that they are mapped instead of parsed at every start. From Java 25 on, it is an
+ * ahead-of-time cache, in which they are also linked.
  */
 final class ClassDataArchive {
   // Logging goes to stderr, because the JVM prints warnings to stdout, which carries the frames.
   // The archive is valid only for these heap options.
-  private static final List<String> OPTIONS =
+  private static final List<String> AGENT_OPTIONS =
       List.of(
           "-Xlog:disable",
           "-Xlog:all=error:stderr",
-          "-Xshare:auto",
           // Java 17 maps the archive's objects (strings, the module graph) only with G1.
           "-XX:+UseG1GC",
           "-XX:ParallelGCThreads=1",
@@ -59,131 +57,97 @@ final class ClassDataArchive {
           // The node's only UTF-8 locale may be that of any language.
           "-Duser.language=en",
           "-Dfile.encoding=UTF-8");
-  private final Path java;
+
+  /**
+   * Java 25 would also store machine code for this processor, and run it on any other one without a
+   * check. A later Java may lack these options.
+   */
+  private static final List<String> NO_MACHINE_CODE =
+      List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+
+  private static final int FIRST_WITH_CACHE = 25;
+  private static final String RECORDING = "training.out";
+
+  private final Path image;
   private final Program program;
   private final Path directory;
 
   ClassDataArchive(Path image, Program program, Path directory) {
-    this.java = image.resolve("bin/java");
+    this.image = image;
     this.program = program;
     this.directory = directory;
   }
 
+  /** Checks whether a directory has an archive of the program. */
+  static boolean exists(Program program, Path directory) {
+    return Stream.of(".aot", ".jsa")
+        .anyMatch(ending -> Files.exists(directory.resolve(program.kind + ending)));
+  }
+
   void build() throws IOException {
-    String archive = program.kind + ".jsa";
-    Path list = directory.resolve("classes.list");
-    train(list);
-    complete(list);
-    addLambdas(list);
-    dump(archive);
-    Files.delete(list);
-    Files.write(directory.resolve(program.kind + ".args"), arguments(archive));
-    verifyIsUsed();
+    boolean hasCache = RuntimeJdk.feature(RuntimeJdk.at(image).release()) >= FIRST_WITH_CACHE;
+    List<String> use = hasCache ? createCache() : dumpClasses();
+    Files.delete(directory.resolve(RECORDING));
+    Files.write(directory.resolve(program.kind + ".args"), arguments(use));
+    verifyIsUsed(use);
   }
 
   /** Writes only the options, with which the program starts without an archive of its own. */
   void writeOptionsOnly() throws IOException {
-    List<String> arguments = new ArrayList<>(OPTIONS);
-    arguments.addAll(List.of("-cp", program.jar, program.main));
-    Files.write(directory.resolve(program.kind + ".args"), arguments);
+    Files.write(directory.resolve(program.kind + ".args"), arguments(List.of()));
   }
 
-  /**
-   * Runs the program with a training workload, and then with an empty input, to record the loaded
-   * classes.
-   */
-  private void train(Path list) throws IOException {
-    Set<String> loaded = new LinkedHashSet<>();
-    for (List<String> arguments : List.of(List.of("--train"), session())) {
-      List<String> command = command("-Xshare:off", "-XX:DumpLoadedClassList=" + list);
-      command.add(program.main);
-      command.addAll(arguments);
-      JdkTools.run(directory, command);
-      for (String line : Files.readAllLines(list)) {
-        addName(loaded, line);
-      }
-    }
-    Files.write(list, loaded);
-    RuntimeImage.delete(directory.resolve("home"));
+  /** Returns the options that use the cache. */
+  private List<String> createCache() throws IOException {
+    String recording = "-XX:AOTConfiguration=" + RECORDING;
+    String cache = "-XX:AOTCache=" + program.kind + ".aot";
+    run(with(NO_MACHINE_CODE, "-XX:AOTMode=record", recording), "--train");
+    run(with(NO_MACHINE_CODE, "-XX:AOTMode=create", recording, cache));
+    return List.of(cache);
   }
 
-  /**
-   * Adds the name of a class without its number. Later JVMs number the classes, and the numbers of
-   * two runs contradict each other.
-   */
-  private static void addName(Set<String> names, String line) {
-    int number = line.indexOf(" id: ");
-    if (!line.startsWith("#") && !line.contains(" super: ")) {
-      names.add(number < 0 ? line : line.substring(0, number));
-    }
+  /** Returns the options that use the archive. */
+  private List<String> dumpClasses() throws IOException {
+    String archive = "-XX:SharedArchiveFile=" + program.kind + ".jsa";
+    run(List.of("-Xshare:off", "-XX:DumpLoadedClassList=" + RECORDING), "--train");
+    run(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + RECORDING, archive));
+    return List.of(archive);
   }
 
-  private List<String> session() {
-    return List.of("none", "none", directory.resolve("home").toString());
-  }
-
-  /** Adds the program's own classes that the training did not load. */
-  private void complete(Path list) throws IOException {
-    Set<String> lines = new LinkedHashSet<>(Files.readAllLines(list));
-    try (ZipFile jar = new ZipFile(directory.resolve(program.jar).toFile())) {
-      jar.stream()
-          .map(entry -> entry.getName())
-          .filter(name -> name.startsWith("io/groundwork/") && name.endsWith(".class"))
-          .filter(name -> !name.endsWith("package-info.class"))
-          .map(name -> name.substring(0, name.length() - ".class".length()))
-          .sorted()
-          .forEach(lines::add);
-    }
-    Files.write(list, lines);
-  }
-
-  private void addLambdas(Path list) throws IOException {
-    List<String> command = command();
-    command.addAll(List.of(ClassListLambdas.class.getName(), list.toString()));
+  private void run(List<String> options, String... programArguments) throws IOException {
+    List<String> command = with(arguments(options), programArguments);
+    command.addFirst(image.resolve("bin/java").toString());
     JdkTools.run(directory, command);
   }
 
-  private void dump(String archive) throws IOException {
-    List<String> command =
-        command(
-            "-Xshare:dump",
-            "-XX:SharedClassListFile=classes.list",
-            "-XX:SharedArchiveFile=" + archive);
-    JdkTools.run(directory, command);
-  }
-
-  private List<String> command(String... options) {
-    List<String> command = new ArrayList<>(List.of(java.toString()));
-    command.addAll(OPTIONS);
-    command.remove("-Xshare:auto");
-    command.addAll(List.of(options));
+  private List<String> arguments(List<String> options) {
+    List<String> arguments = with(program == Program.AGENT ? AGENT_OPTIONS : ProbeOptions.ALL);
+    arguments.addAll(options);
     // A relative path, because the archive is valid only for the same class path on the node.
-    command.addAll(List.of("-cp", program.jar));
-    return command;
+    return with(arguments, "-cp", program.jar, program.main);
   }
 
-  private List<String> arguments(String archive) {
-    List<String> arguments = new ArrayList<>(OPTIONS);
-    arguments.add("-XX:SharedArchiveFile=" + archive);
-    arguments.addAll(List.of("-cp", program.jar, program.main));
-    return arguments;
+  private static List<String> with(List<String> first, String... more) {
+    List<String> all = new ArrayList<>(first);
+    all.addAll(List.of(more));
+    return all;
   }
 
-  /** Verifies that the JVM uses the archive. It ignores an unsuitable one without a message. */
-  private void verifyIsUsed() throws IOException {
-    List<String> command = new ArrayList<>(arguments(program.kind + ".jsa"));
-    command.add(command.indexOf("-cp"), "-Xlog:class+load=info:file=loaded.log");
-    command.add(0, java.toString());
-    command.addAll(session());
-    JdkTools.run(directory, command);
+  /** Verifies that the JVM uses the archive. It starts without an unsuitable one. */
+  private void verifyIsUsed(List<String> use) throws IOException {
+    Path home = directory.resolve("home");
+    run(with(use, "-Xlog:class+load=info:file=loaded.log"), "none", "none", home.toString());
     Path log = directory.resolve("loaded.log");
     String wanted = program.main + " source: shared objects file";
     boolean used = Files.readAllLines(log).stream().anyMatch(line -> line.contains(wanted));
     Files.delete(log);
-    RuntimeImage.delete(directory.resolve("home"));
+    RuntimeImage.delete(home);
     if (!used) {
       throw new RuntimeBuildException(
-          "the class-data archive of the " + program.kind + " is not used by " + java,
+          "the class-data archive of the "
+              + program.kind
+              + " is not used by "
+              + image.resolve("bin/java"),
           "Use another JDK 17 or later.");
     }
   }

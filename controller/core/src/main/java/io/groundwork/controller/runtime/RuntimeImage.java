@@ -73,7 +73,7 @@ public final class RuntimeImage {
 
   /** Returns an image in which the agent is installed. */
   static RuntimeImage withAgent(Path home) {
-    return new RuntimeImage(home, Files.exists(home.resolve(Program.AGENT.kind + ".jsa")));
+    return new RuntimeImage(home, ClassDataArchive.exists(Program.AGENT, home));
   }
 
   /** Tries a JVM, which may be for another processor or a newer C library than this machine's. */

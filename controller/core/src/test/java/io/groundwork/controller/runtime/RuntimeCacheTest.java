@@ -46,7 +46,7 @@ class RuntimeCacheTest {
     assertThat(files.resolve("agent.args"))
         .content()
         .contains("io.groundwork.agent.Agent")
-        .doesNotContain("SharedArchiveFile");
+        .doesNotContain("SharedArchiveFile", "AOTCache");
   }
 
   @Test
