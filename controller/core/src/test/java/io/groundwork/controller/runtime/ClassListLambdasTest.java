@@ -1,4 +1,4 @@
-package io.groundwork.agent;
+package io.groundwork.controller.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

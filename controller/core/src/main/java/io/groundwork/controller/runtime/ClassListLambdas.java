@@ -1,4 +1,4 @@
-package io.groundwork.agent;
+package io.groundwork.controller.runtime;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
