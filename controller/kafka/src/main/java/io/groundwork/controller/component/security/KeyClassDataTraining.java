@@ -17,7 +17,7 @@ public final class KeyClassDataTraining {
     CertificateAuthority root = CertificateAuthority.read(created.key(), created.certificate());
     CertificateAuthority hosts = root.derive("hosts");
     var host = new CertificateAuthority.Subject("a", "hosts", List.of("127.0.0.1", "a"), 1);
-    System.out.println(CertificateAuthority.name(root.certify(hosts)));
-    System.out.println(hosts.issue(host, now).fingerprint());
+    var _ = CertificateAuthority.name(root.certify(hosts));
+    var _ = hosts.issue(host, now).fingerprint();
   }
 }
