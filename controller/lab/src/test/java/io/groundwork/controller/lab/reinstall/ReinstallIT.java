@@ -85,7 +85,11 @@ class ReinstallIT {
       assertThat(onAll(IDS)).isEqualTo(ids);
       assertThat(onAll("cat /etc/kafka/host.pem")).doesNotContainAnyElementsOf(keys);
       assertThat(Files.readAllLines(folder.resolve("starts"))).containsOnly("2");
-      Lab.NODES.forEach(node -> assertBack(node, segments.get(Lab.NODES.indexOf(node))));
+      // The rebuild that was killed is repeated with a further key, which restarts that host alone.
+      String repeated = disks.calls().getLast();
+      for (String node : Lab.NODES) {
+        assertBack(node, segments.get(Lab.NODES.indexOf(node)), node.equals(repeated) ? 2 : 1);
+      }
       assertThat(run("status").expectExit(0).out()).doesNotContain("retired-keys");
       run("plan").expectExit(0);
       run("reinstall", "--with", disks.program("false"), "--yes").expectExit(0);
@@ -137,7 +141,7 @@ class ReinstallIT {
     assertThat(last.hosts("whole")).isEqualTo(Lab.NODES);
   }
 
-  private void assertBack(String node, String before) {
+  private void assertBack(String node, String before, int starts) {
     List<String> segments = lab.asRoot(node, SEGMENTS).lines().toList();
     long written = bytes(segments.stream().filter(each -> !before.contains(each)));
     System.out.println(
@@ -153,7 +157,7 @@ class ReinstallIT {
     for (String unit : List.of("kafka", "kafka-controller")) {
       assertThat(UnitHistory.of(lab, unit, List.of(node)))
           .filteredOn(each -> each.what().equals("Started"))
-          .hasSize(1);
+          .hasSize(starts);
     }
   }
 
