@@ -174,7 +174,7 @@ public final class ClusterKeys {
   }
 
   /** Checks whether keys of single hosts are retired in a generation that members accept. */
-  boolean hasSingleKeys() {
+  boolean hasRetiredHostKeys() {
     return !started.isEmpty() && retired.numberedIn() >= Math.max(1, stage.oldest().number());
   }
 
@@ -221,7 +221,7 @@ public final class ClusterKeys {
 
   /** Returns the lists that lack a retired key, with the content that they need, by host. */
   Map<String, List<Resource>> outdatedLists() {
-    return hasSingleKeys() && SecuritySettings.wanted(planContext.inventory()).isEncrypted()
+    return hasRetiredHostKeys() && SecuritySettings.wanted(planContext.inventory()).isEncrypted()
         ? refused.outdatedLists()
         : Map.of();
   }
@@ -330,7 +330,7 @@ public final class ClusterKeys {
             .filter(each -> each.keys().readsList() && !canReadList(each.service()))
             .findFirst()
             .orElse(null);
-    if (losing != null && hasSingleKeys()) {
+    if (losing != null && hasRetiredHostKeys()) {
       new HostCheck(findings, losing.host().name(), SecurityChecklist.RETIRED_CREDENTIALS)
           .error(
               "a new property takes the place of the classes that refuse the old keys of rebuilt or removed hosts",

@@ -124,7 +124,7 @@ public final class KeyRetirement implements LiveStages {
     Reason reason = keys.due();
     writeLists(present);
     if (reason == null) {
-      if (keys.hasSingleKeys() && !warnOfMissingLists(keys, present)) {
+      if (keys.hasRetiredHostKeys() && !warnOfMissingLists(keys, present)) {
         note("members refuse the old keys now, without a restart");
       }
       return;
@@ -219,9 +219,9 @@ public final class KeyRetirement implements LiveStages {
     ClusterKeys keys = ClusterKeys.of(present);
     Reason reason = keys.due();
     if (reason == null) {
-      if (!keys.hasSingleKeys() || !warnOfMissingLists(keys, present)) {
+      if (!keys.hasRetiredHostKeys() || !warnOfMissingLists(keys, present)) {
         note(
-            keys.canBeRefused() || keys.hasSingleKeys()
+            keys.canBeRefused() || keys.hasRetiredHostKeys()
                 ? "members refuse the old keys now"
                 : "hosts have new keys, but the old ones are still valid at the brokers");
       }

@@ -35,7 +35,7 @@ final class RefusedKeys {
   private final Set<String> listed = new TreeSet<>();
 
   /**
-   * @param started also the services whose key has been refused since
+   * @param started all services that have run with TLS, including those whose key is refused now
    */
   RefusedKeys(PlanContext planContext, RetiredKeys retired, List<Started> started) {
     this.planContext = planContext;
@@ -115,7 +115,8 @@ final class RefusedKeys {
   }
 
   /**
-   * Returns facts in which the services of a host have the list that is possible before a restart.
+   * Returns facts in which a host's lists have all retired keys but those in use now. A plan for
+   * restarts uses them, so that no key is refused before its host has restarted.
    */
   Facts withCompleteLists(Host host, Facts facts) {
     Facts result = facts;

@@ -23,35 +23,43 @@ public record KeyRefusal(PlanContext planContext, Host host, String service) {
   /** The property with the path of the list. */
   public static final String LIST = "groundwork.refused.keys";
 
-  /** Begins the names of its jars. Each service has its own, which leaves with its role. */
+  /**
+   * The prefix of the jars' names. Each service has its own jar, so removing a role deletes only
+   * that one.
+   */
   public static final String JARS = "refused-keys-";
 
   private static final String BUILDER = "io.groundwork.login.MemberPrincipalBuilder";
   private static final String PROVIDERS = "security.providers";
   private static final String ALGORITHM = "ssl.trustmanager.algorithm";
 
-  private static final Function<Inventory, Boolean> IS_POSSIBLE = KeyRefusal::arePlacesFree;
+  private static final Function<Inventory, Boolean> IS_POSSIBLE = KeyRefusal::hasNoConflict;
 
-  /** Checks whether the inventory leaves the places of these classes free. */
+  /**
+   * Checks whether members can use the classes: no property conflicts, and no listener is adopted.
+   */
   public static boolean isPossible(Inventory inventory) {
     return inventory.once(IS_POSSIBLE);
   }
 
-  private static boolean arePlacesFree(Inventory inventory) {
+  private static boolean hasNoConflict(Inventory inventory) {
     return Stream.concat(
                 inventory.with(Broker.NAME).stream()
                     .map(host -> Broker.settings(host).properties()),
                 inventory.with(Controllers.NAME).stream()
                     .map(host -> Controllers.settings(host).properties()))
             .flatMap(properties -> properties.entrySet().stream())
-            .noneMatch(KeyRefusal::isInTheWay)
+            .noneMatch(KeyRefusal::conflicts)
         && inventory.with(Broker.NAME).stream().allMatch(host -> KeptListeners.of(host).isEmpty())
         && inventory.with(Controllers.NAME).stream()
             .allMatch(host -> Controllers.keptListener(host) == null);
   }
 
-  /** They take the place of any other such class, and need the certificate of every client. */
-  private static boolean isInTheWay(Map.Entry<String, String> property) {
+  /**
+   * Checks whether a property names another class for the same job, or changes which clients show a
+   * certificate.
+   */
+  private static boolean conflicts(Map.Entry<String, String> property) {
     return property.getKey().endsWith(PrincipalBuilder.SETTING)
         ? PrincipalBuilder.isPlugIn(property.getValue())
         : Stream.of(PROVIDERS, ALGORITHM, "ssl.engine.factory.class", "ssl.client.auth")
